@@ -13,6 +13,13 @@ public final class EditorText {
         return new String(bytes, encodingOf(bytes)).replace("\ufeff", "").replaceAll("\r\n?", "\n");
     }
 
+    /** Encodes a text with the encoding, the byte order mark and the line ends of its earlier version. */
+    public static byte[] encodedLike(byte[] earlier, String text) {
+        var old = new String(earlier, encodingOf(earlier));
+        return ((old.startsWith("\ufeff") ? "\ufeff" : "") + (old.contains("\r\n") ? text.replace("\n", "\r\n") : text))
+            .getBytes(encodingOf(earlier));
+    }
+
     /** A source begins with a character of ASCII, which has a zero byte in UTF-16. */
     private static Charset encodingOf(byte[] bytes) {
         if (bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)) {

@@ -7,11 +7,12 @@
  *   steps        lab.yaml and wrong answers
  *   marks        lessons in the finished code, and the starters that are made from them
  *   pieces       the small broker after each listing of chapters 31 to 38
- *   answers      carries a reader's answers into the program of another step
+ *   project      a reader's small broker: where it is, and how it gets to another step
  *   slips        where a reader's small broker differs from those listings
  *   check        runs checks of the learner's code
  *   rules        runs the small broker's quick tests
  *   course       the two kinds of lab, and the learner's progress
+ *   tasks        the small broker task by task: the next step, and which tasks have passed
  *   screen       what lab watch shows in a terminal
  *   demo         a test of a running broker, for lab demo and lab check --mine
  *   sites        two sites with MirrorMaker between them: lab site

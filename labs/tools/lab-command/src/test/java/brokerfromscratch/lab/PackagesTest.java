@@ -17,8 +17,8 @@ class PackagesTest {
 
     /** From the bottom; {@code package-info} of the first one describes them. */
     private static final List<String> LAYERS = List.of(ROOT, ROOT + ".steps", ROOT + ".marks", ROOT + ".pieces",
-        ROOT + ".answers", ROOT + ".slips", ROOT + ".check", ROOT + ".rules",
-        ROOT + ".course", ROOT + ".screen", ROOT + ".demo", ROOT + ".sites", ROOT + ".explore",
+        ROOT + ".project", ROOT + ".slips", ROOT + ".check", ROOT + ".rules",
+        ROOT + ".course", ROOT + ".tasks", ROOT + ".screen", ROOT + ".demo", ROOT + ".sites", ROOT + ".explore",
         ROOT + ".learner", ROOT + ".publish", ROOT + ".classroom", ROOT + ".pages", ROOT + ".main");
 
     private static final JavaClasses ALL = new ClassFileImporter()

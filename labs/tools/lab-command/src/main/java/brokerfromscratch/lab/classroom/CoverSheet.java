@@ -1,10 +1,10 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.course.LabProgress;
-import brokerfromscratch.lab.course.TaskResult;
+import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.TaskResult;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;

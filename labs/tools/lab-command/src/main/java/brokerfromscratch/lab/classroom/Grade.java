@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
-import brokerfromscratch.lab.course.TaskResult;
+import brokerfromscratch.lab.tasks.TaskResult;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Comparator;

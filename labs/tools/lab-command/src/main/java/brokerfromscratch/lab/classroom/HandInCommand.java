@@ -12,9 +12,9 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.ReaderFiles;
-import brokerfromscratch.lab.course.TaskJudge;
-import brokerfromscratch.lab.course.TaskResult;
 import brokerfromscratch.lab.publish.Portfolio;
+import brokerfromscratch.lab.tasks.TaskJudge;
+import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ public final class HandInCommand implements Callable<Integer> {
     }
 
     private static CoverSheet withTasks(CoverSheet sheet, OwnBrokerLab lab, Terminal terminal) throws IOException {
-        var given = Progress.of(lab.repository()).tasksGiven();
+        var given = lab.shared().record().given();
         var judge = new TaskJudge(lab, lab.sourceRoot(), given, lab.home().resolve("target/lab/hand-in"));
         judge.test();
         var tasks = judge.results();

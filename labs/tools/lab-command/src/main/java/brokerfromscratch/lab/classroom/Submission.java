@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.classroom;
 
-import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.project.Given;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

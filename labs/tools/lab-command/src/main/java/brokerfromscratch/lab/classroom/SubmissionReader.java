@@ -73,7 +73,7 @@ final class SubmissionReader {
         var notes = new ArrayList<String>();
         var sheet = sheet(clone, notes);
         var progress = progress(clone, notes);
-        var tasks = sheet == CoverSheet.NONE ? progress.tasksGiven() : sheet.readTasksGiven(notes);
+        var tasks = sheet == CoverSheet.NONE ? progress.earlierRecord().given() : sheet.readTasksGiven(notes);
         var found = new ArrayList<Submission>();
         for (var project : labFolders()) {
             var lab = labOf(project, sheet, progress);

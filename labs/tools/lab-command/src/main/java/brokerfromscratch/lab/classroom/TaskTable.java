@@ -3,8 +3,8 @@ package brokerfromscratch.lab.classroom;
 import static brokerfromscratch.lab.classroom.TableEscapes.each;
 import static brokerfromscratch.lab.classroom.TableEscapes.html;
 
-import brokerfromscratch.lab.course.TaskResult;
-import brokerfromscratch.lab.course.TaskResult.State;
+import brokerfromscratch.lab.tasks.TaskResult;
+import brokerfromscratch.lab.tasks.TaskResult.State;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

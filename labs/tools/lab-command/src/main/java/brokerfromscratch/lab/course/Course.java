@@ -26,6 +26,7 @@ public final class Course {
     private static final String FIRST_LAB = "02";
 
     private final List<Route> routes;
+    private final OwnBrokerProject ownBroker;
     private final List<Part> parts = new ArrayList<>();
     private final List<LayerLab> layerLabs = new ArrayList<>();
     private final List<OwnBrokerLab> ownBrokerLabs = new ArrayList<>();
@@ -45,9 +46,10 @@ public final class Course {
 
     private Course(Repository repository, Table table) {
         routes = table.routes();
+        ownBroker = new OwnBrokerProject(repository);
         for (var part : table.parts()) {
             var layers = part.labs().stream().map(row -> new LayerLab(repository, row)).toList();
-            var own = part.ownBroker().stream().map(row -> new OwnBrokerLab(repository, row)).toList();
+            var own = part.ownBroker().stream().map(row -> new OwnBrokerLab(repository, row, ownBroker)).toList();
             layerLabs.addAll(layers);
             ownBrokerLabs.addAll(own);
             parts.add(new Part(part.title(), Stream.<CourseLab>concat(layers.stream(), own.stream()).toList()));
@@ -133,6 +135,14 @@ public final class Course {
         return List.copyOf(ownBrokerLabs);
     }
 
+    public OwnBrokerLab ownBrokerLab(int number) {
+        return (OwnBrokerLab) lab(String.valueOf(number));
+    }
+
+    public OwnBrokerProject ownBroker() {
+        return ownBroker;
+    }
+
     /** Returns those of some labs that these words name, in the order of the words. */
     public <T extends CourseLab> List<T> named(List<String> typed, List<T> among) {
         return typed.stream().map(this::lab).flatMap(lab -> among.stream().filter(lab::equals)).toList();
@@ -154,7 +164,7 @@ public final class Course {
         }
         return labOfFolder(Path.of("").toAbsolutePath()).or(() -> progress.current().map(this::lab))
             .orElseThrow(() -> new LabException("no lab is in progress. Name one, or start one: %s start %s"
-                .formatted(OperatingSystem.labCommand(), recommended(progress))));
+                .formatted(OperatingSystem.labCommand(), forNewcomer(progress).isPresent() ? "--tasks" : recommended(progress))));
     }
 
     /** Returns the lab to start when none is in progress. Part VIII follows a route. */

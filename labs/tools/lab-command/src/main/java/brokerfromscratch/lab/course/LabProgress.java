@@ -83,7 +83,7 @@ public final class LabProgress {
         return green.contains(step);
     }
 
-    boolean wasEverGreen(int step) {
+    public boolean wasEverGreen(int step) {
         return isGreen(step) || wereGreen.contains(step) || finished != null;
     }
 

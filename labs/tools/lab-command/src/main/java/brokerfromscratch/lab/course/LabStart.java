@@ -6,8 +6,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The part of {@code lab start} that is the same for all labs. */
-record LabStart(CourseLab lab, LearnerContext context) {
-    void begin() {
+public record LabStart(CourseLab lab, LearnerContext context) {
+    public void begin() {
         context.course().chooseRouteOf(lab.lab(), context.progress());
         context.progress().started(lab.lab());
     }

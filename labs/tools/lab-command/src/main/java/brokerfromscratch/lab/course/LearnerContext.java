@@ -5,8 +5,10 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.List;
+import java.util.Optional;
 
 /** What the learner's commands need: the course, the learner's progress and the terminal. */
 public record LearnerContext(Repository repository, Course course, Progress progress, Terminal terminal) {
@@ -21,6 +23,15 @@ public record LearnerContext(Repository repository, Course course, Progress prog
 
     public static LearnerContext of(Progress progress, Terminal terminal) {
         return at(progress.repository(), terminal);
+    }
+
+    /** Returns the pace for labs 31 to 38. Without a choice, {@code lab} supplies code only when it is asked to. */
+    public Optional<Pace> pace() {
+        return Optional.ofNullable(course.ownBroker().record().pace());
+    }
+
+    public boolean hasPace(Pace pace) {
+        return pace().equals(Optional.of(pace));
     }
 
     /** Returns the named lab. Without a name, it is the lab of the current directory, or else the current lab. */
@@ -58,7 +69,8 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         if (lab.steps().isEmpty()) {
             throw new LabException("lab " + lab.folder() + " has no steps");
         }
-        var ofTask = progress.givenUpTo().filter(stop -> progress.hasPace(Pace.TASKS) && lab.lab().equals("" + stop.lab()));
+        var ofTask = Optional.of(lab(lab.lab())).filter(each -> each instanceof OwnBrokerLab && hasPace(Pace.TASKS))
+            .map(any -> course.ownBroker().read().position().step()).filter(stop -> lab.lab().equals("" + stop.lab()));
         var saved = progress.lab(lab.lab());
         return lab.steps().stream()
             .filter(step -> ofTask.map(stop -> stop.step() == step.number()).orElse(!saved.isGreen(step.number())))
@@ -67,7 +79,7 @@ public record LearnerContext(Repository repository, Course course, Progress prog
 
     /** Returns a step's hints. Task by task, they are about its tasks, because the learner was given the rest. */
     public List<LabFile.Hint> hints(CourseLab lab, LabFile.Step step) {
-        var ofTasks = progress.hasPace(Pace.TASKS) && lab instanceof OwnBrokerLab own
+        var ofTasks = hasPace(Pace.TASKS) && lab instanceof OwnBrokerLab own
             ? Chapter.hintsOfTasks(own, step.number()) : List.<LabFile.Hint>of();
         return ofTasks.isEmpty() ? step.hints() : ofTasks;
     }

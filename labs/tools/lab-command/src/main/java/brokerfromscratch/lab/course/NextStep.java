@@ -2,12 +2,21 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Tells the learner what to do next. */
-public record NextStep(LearnerContext context) {
+/**
+ * Tells the learner what to do next.
+ *
+ * @param ofTasks returns the advice for a learner who does this lab task by task
+ */
+public record NextStep(LearnerContext context, Function<CourseLab, Optional<String>> ofTasks) {
     private static final Pattern COMMAND = Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| \\w+(?:-\\w+)+| \\.\\./\\S+)+");
+
+    public NextStep(LearnerContext context) {
+        this(context, lab -> Optional.empty());
+    }
 
     /** Returns the next step in lines of 80 columns, of which none ends inside a command. */
     public String asParagraph() {
@@ -21,7 +30,7 @@ public record NextStep(LearnerContext context) {
     public String inOneLine() {
         var current = context.progress().current().map(context.course()::lab).filter(CourseLab::exists);
         return current.map(lab -> "You are in lab " + lab.folder() + ". "
-                + TaskRoute.through(lab, context).flatMap(TaskRoute::advice).orElseGet(() -> next(lab.file())))
+                + ofTasks.apply(lab).orElseGet(() -> next(lab.file())))
             .orElseGet(() -> "No lab is in progress. Start one: "
                 + LearnerContext.type("start", context.course().recommended(context.progress())));
     }

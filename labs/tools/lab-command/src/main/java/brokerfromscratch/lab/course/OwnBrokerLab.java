@@ -4,8 +4,6 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.answers.Given;
-import brokerfromscratch.lab.answers.ReaderProject;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabReport;
@@ -15,8 +13,10 @@ import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.marks.SourceLimits;
-import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.ProjectRecord;
+import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.slips.GuidedWay;
 import brokerfromscratch.lab.slips.Occasion;
 import brokerfromscratch.lab.steps.LabFile;
@@ -24,8 +24,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -35,35 +35,21 @@ import javax.tools.ToolProvider;
  * one project, which has only the learner's code.
  */
 public final class OwnBrokerLab extends CourseLab {
-    private Pieces pieces;                          // null until they are needed
-    private GuidedWay guidedWay;                    // the same
+    private final OwnBrokerProject shared;
+    private GuidedWay guidedWay;                    // null until it is needed
 
-    OwnBrokerLab(Repository repository, Row row) {
+    OwnBrokerLab(Repository repository, Row row, OwnBrokerProject shared) {
         super(repository, row);
+        this.shared = shared;
     }
 
-    /** Returns the pieces of all eight labs. The first call reads them, which is too slow to do for every command. */
-    public synchronized Pieces pieces() {
-        if (pieces == null) {
-            try {
-                pieces = Pieces.read(solution());
-            } catch (IllegalArgumentException | UncheckedIOException e) {
-                throw new LabException("our broker in %s was changed or is incomplete: %s"
-                    .formatted(repository().show(solution()), e.getMessage()), e);
-            }
-        }
-        return pieces;
+    public OwnBrokerProject shared() {
+        return shared;
     }
 
-    /**
-     * Reads a learner's broker, to tell who has written each task.
-     *
-     * @param sources a folder such as {@code src/main/java}
-     * @param given   from {@link Progress#tasksGiven}; empty if there is no record
-     */
-    public ReaderProject readProject(Path sources, Map<String, Given> given) throws IOException {
-        SourceLimits.require(sources);
-        return new ReaderProject(pieces(), OwnBrokerSource.read(sources).files(), given);
+    /** Returns the pieces of all eight labs. */
+    public Pieces pieces() {
+        return shared.pieces();
     }
 
     /** Returns our broker as it is before this lab. */
@@ -87,38 +73,28 @@ public final class OwnBrokerLab extends CourseLab {
             : context.step(file(), null);
         if (withOurs) {
             new OwnBrokerStep(this, step.number(), context).takeBefore();
-        } else if (isEmpty()) {
-            noteLatestPieces(context.progress());
+        } else if (shared.isEmpty()) {
+            shared.save(shared.record().at(null, shared.latestRelease()));
         }
         var opening = new LabStart(this, context);
         opening.begin();
-        opening.tell(() -> step, any -> repository().show(isEmpty() ? sources().resolve("Main.java") : sources()));
-        if (!context.progress().hasPace(Pace.DESIGN)) {
+        opening.tell(() -> step, any -> repository().show(shared.isEmpty() ? sources().resolve("Main.java") : sources()));
+        if (!context.hasPace(Pace.DESIGN)) {
             context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
         }
-        if (context.progress().pace().isEmpty() && isEmpty()) {
+        if (context.pace().isEmpty() && shared.isEmpty()) {
             context.terminal().say("  faster  %s   you write only the rules", LearnerContext.type("start --tasks"));
         }
         offerOurs(step.number(), context.terminal());
     }
 
-    /** Saves that the project has no code from an earlier release, so that all pieces are compared. */
-    void noteLatestPieces(Progress progress) throws IOException {
-        progress.piecesAreOf(ChangedPieces.read(solution()).latest());
-    }
-
     /** Says how to begin without the steps before, if the learner has not done them. */
     private void offerOurs(int step, Terminal terminal) {
-        if (isEmpty() && (step > 1 || Integer.parseInt(lab()) != OwnBrokerSource.FIRST_LAB)) {
+        if (shared.isEmpty() && (step > 1 || Integer.parseInt(lab()) != OwnBrokerSource.FIRST_LAB)) {
             terminal.say("%nYour project is empty, but this step builds on the earlier ones.");
             terminal.say("Begin with %s, or take our code for them: %s", LearnerContext.type("start", OwnBrokerSource.FIRST_LAB),
                 LearnerContext.type("start", lab(), step, "--ours"));
         }
-    }
-
-    boolean isEmpty() {
-        var files = starters();
-        return files.changed().stream().allMatch(files::isMissing);
     }
 
     @Override
@@ -176,13 +152,20 @@ public final class OwnBrokerLab extends CourseLab {
         try {
             SourceLimits.require(sources);
             guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
-            var release = sources.equals(sourceRoot()) ? Progress.of(repository()).piecesRelease() : 0;
+            var record = sources.equals(sourceRoot()) ? shared.record() : ProjectRecord.NONE;
             var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure),
-                ChangedPieces.read(solution()).after(release));
+                shared.ours().changes().after(record.release()), record.pace() == Pace.TASKS ? supplied() : Optional.empty());
             return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
         } catch (IOException | UncheckedIOException | LabException e) {
             return List.of();                       // a file is being replaced, is too large, or is missing: the verdict stands
         }
+    }
+
+    private Optional<GuidedWay.Supplied> supplied() {
+        var project = shared.read();
+        var step = project.position().step();
+        var repair = project.isIncomplete() ? LearnerContext.type("start") : OwnBrokerProject.restoring(step, true);
+        return step.equals(Stop.BEGINNING) ? Optional.empty() : Optional.of(new GuidedWay.Supplied(step, repair));
     }
 
     /** The failure is our own broker as it is before the lab. */
@@ -232,12 +215,12 @@ public final class OwnBrokerLab extends CourseLab {
 
     @Override
     public OwnBrokerLab in(Repository clone) {
-        return new OwnBrokerLab(clone, row());
+        return new OwnBrokerLab(clone, row(), new OwnBrokerProject(clone));
     }
 
     @Override
     String project() {
-        return "31-38-own-broker";
+        return OwnBrokerProject.FOLDER;
     }
 
     @Override

@@ -1,13 +1,12 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.answers.Given;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.slips.Occasion;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Shows our code of a step in labs 31 to 38, or puts it into the learner's project. */
@@ -31,7 +30,7 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
 
     void takeBefore() throws IOException {
         var ours = new StarterFiles(lab, lab.oursAfter(step - 1).files());
-        take(ours, ours.changed(), step - 1);
+        take(ours, changedIn(ours), step - 1);
         say("Your project has our program from before step %d. Your progress is kept.%n", step);
     }
 
@@ -39,7 +38,7 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
     public void takeAfter(List<String> typed) throws IOException {
         var ours = new StarterFiles(lab, lab.oursAfter(step).files());
         var names = typed.stream().map(name -> named(name, ours)).toList();
-        take(ours, names.isEmpty() ? ours.changed() : names.stream().filter(ours::isChanged).toList(), step);
+        take(ours, names.isEmpty() ? changedIn(ours) : names.stream().filter(ours::isChanged).toList(), step);
         say("%s", Paragraph.indented("", "Your project has our " + (names.isEmpty() ? "program" : inWords(names))
             + " from after step " + step + ". Your progress is kept."));
     }
@@ -51,28 +50,27 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
             () -> new WrongUse("our program has no %s after this step. Its files: %s".formatted(wanted, inWords(names))));
     }
 
-    /** Writes these files, and notes that the learner has taken our code, including our answers in them. */
+    /** Saves a copy and writes these files. It notes that the learner has taken our code, including our answers in them. */
     private void take(StarterFiles ours, List<String> names, int lastStep) throws IOException {
-        if (names.containsAll(ours.changed())) {
-            lab.noteLatestPieces(context.progress());
-            context.progress().codeGiven(new Stop(Integer.parseInt(lab.lab()), lastStep));
+        var shared = lab.shared();
+        var stop = new Stop(Integer.parseInt(lab.lab()), lastStep);
+        var record = names.containsAll(changedIn(ours)) ? shared.record().at(stop, shared.latestRelease()) : shared.record();
+        if (!names.isEmpty() && !shared.isEmpty()) {
+            say("A copy of all your sources is in%n  %s", context.repository().show(ours.saveAll()));
         }
-        write(ours, names);
-        if (!names.isEmpty() && !lab.isEmpty()) {
+        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
+        ours.write(names.stream().sorted(Comparator.comparing(ours.texts()::containsKey)).toList());
+        if (!names.isEmpty() && !shared.isEmpty()) {
             context.progress().oursTaken(lab.lab());
         }
-        var tasks = lab.pieces().tasks().stream().filter(task -> names.contains(task.path())).toList();
-        context.progress().changeTasks(tasks, (task, old) -> task.compareToStep(Integer.parseInt(lab.lab()), lastStep) <= 0
-            ? TaskRecord.of(Given.ANSWER, task.step()) : old.savedIn() == null ? TaskRecord.NONE : old);
+        for (var task : lab.pieces().tasks().stream().filter(each -> names.contains(each.path())).toList()) {
+            record = record.withGiven(task, stop.includes(task) ? Given.ANSWER : null);
+        }
+        shared.save(record);
     }
 
-    /** Saves a copy of the project and writes these files. Returns the copy, unless there was nothing to save or to write. */
-    Optional<Path> write(StarterFiles files, List<String> names) throws IOException {
-        var copy = names.isEmpty() || lab.isEmpty() ? Optional.<Path>empty() : Optional.of(files.saveAll());
-        copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
-        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
-        files.write(names.stream().sorted(Comparator.comparing(files.texts()::containsKey)).toList());
-        return copy;
+    private static List<String> changedIn(StarterFiles files) {
+        return files.changed().stream().filter(name -> name.endsWith(".java")).toList();
     }
 
     private static String inWords(List<String> names) {

@@ -2,13 +2,14 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.rules.RulesReport;
-import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.ProjectRecord;
+import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +37,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The learner's progress: the file {@code .lab/progress.json} in the repository, which Git ignores. It is read before each use,
@@ -61,7 +60,7 @@ public final class Progress {
         @JsonInclude(JsonInclude.Include.NON_NULL)
         public String pace;
         @JsonInclude(JsonInclude.Include.NON_NULL)
-        public Stop givenUpTo;
+        public Stop givenUpTo;                              // only release 10 writes this and piecesRelease
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         public Set<String> finales = new TreeSet<>();       // the routes whose finale is passed
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -118,31 +117,26 @@ public final class Progress {
         change(place -> place.route = name);
     }
 
-    /** Returns the pace for labs 31 to 38. Without a choice, {@code lab} supplies code only when it is asked to. */
-    public Optional<Pace> pace() {
-        var word = read().pace;
-        return Stream.of(Pace.values()).filter(pace -> pace.word().equals(word)).findFirst();
-    }
-
-    public boolean hasPace(Pace pace) {
-        return pace().equals(Optional.of(pace));
-    }
-
-    /** At the other paces, the learner adds code that {@code lab} knows nothing about. */
     public void paceChosen(Pace pace) {
+        change(place -> place.pace = pace.word());
+    }
+
+    /** Returns what stands in for the record of labs 31 to 38 while their project has none. Release 10 kept all of it here. */
+    public ProjectRecord earlierRecord() {
+        var saved = read();
+        var given = new TreeMap<String, Given>();
+        saved.tasks.forEach((id, task) -> given.compute(id, (any, none) -> task.savedIn() == null ? task.given() : null));
+        return new ProjectRecord(saved.piecesRelease, Pace.of(saved.pace).orElse(null), saved.givenUpTo, given, Map.of());
+    }
+
+    /** Forgets all of that but the pace, which must outlast a reset of the project. */
+    void recordMoved(Pace paceOrNull) {
         change(place -> {
-            place.pace = pace.word();
-            place.givenUpTo = pace == Pace.TASKS ? place.givenUpTo : null;
+            place.pace = paceOrNull == null ? null : paceOrNull.word();
+            place.givenUpTo = null;
+            place.piecesRelease = 0;
+            place.tasks.replaceAll((id, task) -> task.withoutGiven());
         });
-    }
-
-    /** Returns the step up to which {@code lab} last wrote the whole project of labs 31 to 38. */
-    public Optional<Stop> givenUpTo() {
-        return Optional.ofNullable(read().givenUpTo);
-    }
-
-    void codeGiven(Stop upTo) {
-        change(place -> place.givenUpTo = upTo);
     }
 
     /** Saves that a command has succeeded, for each route that has only this finale left. */
@@ -222,15 +216,6 @@ public final class Progress {
         return editions;
     }
 
-    /** Returns the release whose pieces the project of labs 31 to 38 was built from, or 0 if that isn't known. */
-    public int piecesRelease() {
-        return read().piecesRelease;
-    }
-
-    void piecesAreOf(int release) {
-        change(place -> place.piecesRelease = release);
-    }
-
     /** Makes this lab the current one. */
     public void started(String lab) {
         change(place -> {
@@ -260,8 +245,6 @@ public final class Progress {
 
     private boolean checked(LabFile lab, Map<Integer, Boolean> greenByStep, String sources) {
         stayOnRoute(lab.lab());
-        change(place -> greenByStep.forEach((step, green) -> place.tasks.replaceAll(
-            (id, task) -> green && id.startsWith(lab.lab() + "-") ? task.afterGreen(step) : task)));
         return changeAndTest(lab, progress -> greenByStep.forEach((step, green) -> {
             progress.checked.put(step, sources);
             if (progress.green.remove(step) && !green) {
@@ -346,55 +329,11 @@ public final class Progress {
         changeLab(lab, progress -> progress.taken = true);
     }
 
-    /** Returns what {@code lab} last gave for each task in the project of labs 31 to 38, by the task's id. */
-    public Map<String, Given> tasksGiven() {
-        var given = new TreeMap<String, Given>();
-        read().tasks.forEach((id, task) -> given.put(id, task.savedIn() == null ? task.given() : null));
-        given.values().removeIf(Objects::isNull);
-        return given;
-    }
-
-    TaskRecord task(Piece task) {
+    public TaskRecord task(Piece task) {
         return read().tasks.getOrDefault(task.id(), TaskRecord.NONE);
     }
 
-    /** Returns true if the task's quick test passes, or if its step has been green since {@code lab} last wrote the method. */
-    boolean isProven(Piece task) {
-        return task(task).passed() != null || wasGreen(task);
-    }
-
-    /** The same, but a quick test counts only as long as the task's file hasn't changed. */
-    boolean isStillProven(Piece task) {
-        return wasGreen(task) || checksumOfFile(task).equals(task(task).passed());
-    }
-
-    private boolean wasGreen(Piece task) {
-        return task(task).untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
-    }
-
-    private String checksumOfFile(Piece task) {
-        var source = Course.of(repository).ownBrokerLabs().get(0).sourceRoot().resolve(task.path());
-        try {
-            return Integer.toHexString(Arrays.hashCode(Files.readAllBytes(source)));
-        } catch (IOException e) {
-            return "unread";
-        }
-    }
-
-    /** Saves the verdicts on tasks. They never change whether a step is green. */
-    public void quickTested(RulesReport report) {
-        var decided = report.verdicts().stream().filter(verdict -> verdict.task() != null)
-            .filter(verdict -> verdict.kind() != Verdict.Kind.CANNOT_RUN && verdict.kind() != Verdict.Kind.NEEDS_TASK);
-        changeTasks(decided.map(Verdict::task).toList(),
-            (task, old) -> old.afterQuickTest(report.of(task).kind() == Verdict.Kind.PASSED ? checksumOfFile(task) : null));
-    }
-
-    /** Forgets what was given for these tasks, after their file was reset. */
-    public void tasksRemoved(List<Piece> tasks) {
-        changeTasks(tasks, (task, old) -> TaskRecord.NONE);
-    }
-
-    void changeTasks(List<Piece> tasks, BiFunction<Piece, TaskRecord, TaskRecord> change) {
+    public void changeTasks(List<Piece> tasks, BiFunction<Piece, TaskRecord, TaskRecord> change) {
         change(place -> {
             for (var task : tasks) {
                 place.tasks.put(task.id(), change.apply(task, place.tasks.getOrDefault(task.id(), TaskRecord.NONE)));

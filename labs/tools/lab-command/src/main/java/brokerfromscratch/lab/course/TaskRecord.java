@@ -1,33 +1,37 @@
 package brokerfromscratch.lab.course;
 
-import brokerfromscratch.lab.answers.Given;
+import brokerfromscratch.lab.project.Given;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Objects;
 
 /**
  * What the progress file says about one task of labs 31 to 38. Each component may be null.
  *
- * @param untestedStep the task's step, until it has been green with what was given. An older verdict is about other code
+ * @param quick        the checksum of the answer, if its quick tests passed when they last ran
+ * @param green        the checksum of the answer with which its step was last green; empty if it never was
  * @param savedIn      the saved copy that has the learner's answer, while the project is at an earlier step
- * @param passed       if the task's quick test passed when it last ran, a checksum of its file at that time
+ * @param given        from release 10, until the project has its own record
+ * @param untestedStep from release 10: the task's step, unless it had been green with what was given
+ * @param passed       from release 10: any text if the quick tests had passed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record TaskRecord(Given given, Integer untestedStep, String savedIn, String passed) {
-    static final TaskRecord NONE = new TaskRecord(null, null, null, null);
+public record TaskRecord(String quick, String green, String savedIn, Given given, Integer untestedStep, String passed) {
+    static final TaskRecord NONE = new TaskRecord(null, null, null, null, null, null);
 
-    /** Returns the record of a method that {@code lab} has just written. */
-    static TaskRecord of(Given given, int step) {
-        return new TaskRecord(given, step, null, null);
+    public TaskRecord withQuick(String checksumOrNull) {
+        return new TaskRecord(checksumOrNull, green, savedIn, given, untestedStep, null);
     }
 
-    TaskRecord afterGreen(int step) {
-        return untestedStep != null && untestedStep == step ? new TaskRecord(given, null, savedIn, passed) : this;
+    public TaskRecord withGreen(String checksum) {
+        return new TaskRecord(quick, checksum, savedIn, given, untestedStep, passed);
     }
 
-    TaskRecord withSavedIn(String folderOrNull) {
-        return new TaskRecord(given, untestedStep, folderOrNull, passed);
+    /** Also drops the verdicts of release 10, so call this only when the project's record has them. */
+    public TaskRecord afterStart(String savedInOrNull) {
+        return new TaskRecord(quick, Objects.requireNonNullElse(green, ""), savedInOrNull, null, null, null);
     }
 
-    TaskRecord afterQuickTest(String passedOrNull) {
-        return new TaskRecord(given, untestedStep, savedIn, passedOrNull);
+    TaskRecord withoutGiven() {
+        return new TaskRecord(quick, green, savedIn, null, untestedStep, passed);
     }
 }

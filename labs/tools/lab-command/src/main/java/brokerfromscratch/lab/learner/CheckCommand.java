@@ -19,17 +19,19 @@ import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
-import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.slips.Occasion;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -97,8 +99,9 @@ public final class CheckCommand implements Callable<Integer> {
             if (!debug) {
                 engine.keepSpare();                 // it starts while this process reads the lab
             }
-            var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
-            var route = TaskRoute.through(lab, LearnerContext.at(repository, terminal)).filter(any -> isOfProject());
+            var context = LearnerContext.at(repository, terminal);
+            var lab = context.lab(typed);
+            var route = TaskRoute.through(lab, context).filter(any -> isOfProject());
             route.filter(any -> step == null).flatMap(each -> each.lastCheckableStep(lab)).ifPresent(last -> {
                 terminal.say("Your project has the code up to step %d, so this checks only that step.", last);
                 step = last;
@@ -137,7 +140,8 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private int testRules(Repository repository, Terminal terminal) throws IOException {
-        var chosen = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+        var context = LearnerContext.at(repository, terminal);
+        var chosen = context.lab(typed);
         var hasMore = exam || mine || debug || all || seed != null || command != null || schedule != null;
         if (hasMore || !(chosen instanceof OwnBrokerLab lab)) {
             throw new WrongUse("--rules is for labs 31 to 38, with no other options: `./lab check 33 --rules`, or for one step "
@@ -153,6 +157,7 @@ public final class CheckCommand implements Callable<Integer> {
             return NotJudged.EXIT_CODE;
         }
         try (var tests = new RulesRun(repository, job, lab::pieces)) {
+            var passed = CompletableFuture.supplyAsync(() -> isOfProject() ? Passed.of(context) : null);    // beside the tests
             var report = tasks == null ? tests.ofLab(job.sources(), number) : tests.ofTasks(job.sources(), tasks);
             report.lines().forEach(line -> terminal.say("%s", line));
             if (!report.compiles() || report.has(Verdict.Kind.FAILED)) {
@@ -160,9 +165,9 @@ public final class CheckCommand implements Callable<Integer> {
                     report.failures(), terminal);
             }
             if (isOfProject()) {
-                Progress.of(repository).quickTested(report);
-                TaskRoute.through(lab, LearnerContext.at(repository, terminal)).filter(any -> report.exitCode() == 0)
-                    .flatMap(TaskRoute::advice).ifPresent(terminal::say);
+                passed.join().note(report);
+                TaskRoute.through(lab, context).filter(any -> report.exitCode() == 0).flatMap(TaskRoute::advice)
+                    .ifPresent(terminal::say);
             }
             return report.exitCode();
         }

@@ -6,12 +6,12 @@ import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Night;
-import brokerfromscratch.lab.course.Pace;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
-import brokerfromscratch.lab.course.TaskRoute;
+import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -58,7 +58,7 @@ public final class CourseOverview {
         terminal.say("You build %s. Each lab is one evening.",
             isForApplications ? "applications with Kafka's own libraries" : "a broker for Kafka's own clients");
         var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
-        var pace = context.progress().pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
+        var pace = context.pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
         terminal.say(isFromScratch ? pace.orElse("You write all of it, either line by line from the book or with your own design.")
             : "You can start anywhere: our code fills in for any lab you skip.");
         terminal.say("");
@@ -125,7 +125,7 @@ public final class CourseOverview {
     }
 
     private static void sayNextStep(LearnerContext context) {
-        context.terminal().say(new NextStep(context).asParagraph());
+        context.terminal().say(TaskRoute.nextStep(context).asParagraph());
     }
 
     /** Prints each lab, and each chapter without one. */

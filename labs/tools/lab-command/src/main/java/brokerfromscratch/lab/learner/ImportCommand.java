@@ -8,11 +8,14 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Night;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.demo.PassedFinale;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +72,11 @@ public final class ImportCommand extends LearnerCommand {
             }
         }
         takeFinales(old, progress, context);
+        var data = old.root().resolve("target/own-broker");
+        if (Files.isDirectory(data)) {
+            context.terminal().say("The small broker's data stays in %s. To keep its records, copy that folder to %s.", data,
+                context.repository().show(context.repository().root().resolve("target/own-broker")));
+        }
         context.terminal().say("%sYour progress: %s", imported ? "" : "There is nothing to copy. ", OperatingSystem.labCommand());
         return 0;
     }
@@ -132,6 +140,9 @@ public final class ImportCommand extends LearnerCommand {
         var lab = old.lab;
         var from = old.starters.root();
         var here = lab.starters();
+        if (lab instanceof OwnBrokerLab own && hasOnlyGivenCode(own, old)) {
+            here.restore(here.changed());
+        }
         var mine = here.changed().stream().filter(name -> !here.isMissing(name)).toList();
         var isOlder = old.edition < lab.file().edition();
         var isFree = !isOlder && old.changed.containsAll(mine) && !StarterFiles.differs(from, mine, here.root());
@@ -148,8 +159,17 @@ public final class ImportCommand extends LearnerCommand {
             var saved = StarterFiles.save(from, old.changed, lab.aside().resolve("imported"));
             context.terminal().say("%s: your files here stay as they are. The older clone's files are in %s", lab.folder(),
                 context.repository().show(saved));
+            context.terminal().say("  To use those instead, run %s, and import again.", LearnerContext.type("reset", lab.lab()));
         }
         return isNew ? Sources.COPIED : isFree || old.changed.isEmpty() ? Sources.NOTHING_NEW : Sources.SAVED;
+    }
+
+    /** Code that {@code lab start} has supplied in this clone gives way to the older project. */
+    private static boolean hasOnlyGivenCode(OwnBrokerLab lab, OldLab old) throws IOException {
+        var oldFiles = OwnBrokerSource.read(old.starters.root()).files();
+        return old.changed.stream().anyMatch(name -> name.endsWith(".java"))
+            && OwnBrokerProject.excessIn(lab.sourceRoot()).isEmpty()
+            && !OwnBrokerSource.read(lab.sourceRoot()).files().equals(oldFiles) && !lab.shared().read().hasOwnCode();
     }
 
     private static void sayNewEdition(CourseLab lab, Optional<Path> saved, LearnerContext context) {

@@ -3,12 +3,16 @@ package brokerfromscratch.lab.learner;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.tasks.Passed;
 import java.util.stream.Collectors;
 
 /** Saves the results of checks in the learner's progress. */
@@ -34,18 +38,22 @@ final class ProgressUpdate {
             return;
         }
         var finished = progress.checked(report);
-        report.ofMoment().stream().filter(CheckResult::isOfEarlierLab)
-            .collect(Collectors.groupingBy(CheckResult::earlierLab)).forEach((lab, checks) -> {
-                if (checks.stream().allMatch(CheckResult::passed)) {
-                    earlierLabPassed(lab, progress, terminal);
-                }
-            });
+        var earlierLabs = report.ofMoment().stream().filter(CheckResult::isOfEarlierLab)
+            .collect(Collectors.groupingBy(CheckResult::earlierLab));
+        earlierLabs.values().removeIf(checks -> !checks.stream().allMatch(CheckResult::passed));
+        earlierLabs.keySet().forEach(lab -> earlierLabPassed(lab, progress, terminal));
+        var context = LearnerContext.of(progress, terminal);
+        if (context.lab(report.lab().lab()) instanceof OwnBrokerLab lab && !context.hasPace(Pace.DESIGN)
+                && report.sources().equals(Fingerprint.of(lab.sourceRoot()))) {
+            Passed.of(context).noteGreen(stop -> earlierLabs.containsKey(String.valueOf(stop.lab()))
+                || lab.lab().equals(String.valueOf(stop.lab())) && report.isGreen(stop.step()));
+        }
         var moment = report.ofMoment();
         if (report.judge().isDecided(moment)) {
             finished |= progress.momentChecked(report.lab(), report.isMomentGreen());
         }
         if (finished) {
-            var next = new NextStep(LearnerContext.of(progress, terminal)).after(report.lab().lab());
+            var next = new NextStep(context).after(report.lab().lab());
             terminal.say("The lab is done. Read the end of its chapter: %s",
                 LearnerContext.type("book", report.lab().lab()));
             next.strip().lines().forEach(line -> terminal.say("%s", line));

@@ -5,7 +5,9 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -43,21 +45,37 @@ public final class ResetCommand extends LearnerCommand {
             .map(CourseLab::lab).toList();
         var green = sharing.stream().filter(each -> context.progress().lab(each).hasResults()).toList();
         if (green.stream().anyMatch(each -> sharing.indexOf(each) < sharing.indexOf(lab.lab()))) {
-            throw new LabException(("nothing was reset because that would empty the project of %s and clear the green steps.%n"
-                + "To restart only this lab, with our code for the earlier ones: %s%nTo restart all of them: %s")
-                .formatted(Course.inWords(green), LearnerContext.type("start", lab.lab(), "--ours"),
-                    LearnerContext.type("reset", sharing.get(0))));
+            throw new LabException("nothing was reset because that would empty the project of %s and clear the green steps.%n%s%n"
+                .formatted(Course.inWords(green), onlyThisLab(lab, context)) + "To restart all of them: "
+                + LearnerContext.type("reset", sharing.get(0)));
+        }
+        var route = TaskRoute.through(lab, context);
+        var next = route.isEmpty() ? LearnerContext.type("start", lab.lab()) : typedFile == null
+            ? LearnerContext.type("start", sharing.get(0)) : OwnBrokerProject.restoring(route.get().here(), true);
+        if (lab instanceof OwnBrokerLab && typedFile == null) {
+            context.pace().ifPresent(context.progress()::paceChosen);       // the project's record goes with its files
         }
         reset(given, changed, context);
         sharing.forEach(context.progress()::begunAgain);
-        if (typedFile != null && lab instanceof OwnBrokerLab own) {
-            context.progress().tasksRemoved(own.pieces().tasks().stream().filter(task -> changed.contains(task.path())).toList());
+        if (typedFile != null && lab instanceof OwnBrokerLab own && route.isEmpty()) {
+            var record = own.shared().record();
+            for (var task : own.pieces().tasks().stream().filter(each -> changed.contains(each.path())).toList()) {
+                record = record.withGiven(task, null);
+            }
+            own.shared().save(record);
         }
         if (sharing.size() > 1 && !green.isEmpty()) {
             context.terminal().say("The steps of %s are open again.", Course.inWords(green));
         }
-        context.terminal().say("Continue: %s", LearnerContext.type("start", lab.lab()));
+        context.terminal().say("Continue: %s", next);
         return 0;
+    }
+
+    private static String onlyThisLab(CourseLab lab, LearnerContext context) {
+        return TaskRoute.through(lab, context).map(route -> "To restart only this lab, keeping your answers: "
+                + OwnBrokerProject.restoring(route.firstStopOf(lab), true))
+            .orElse("To restart only this lab, with our code for the earlier ones: "
+                + LearnerContext.type("start", lab.lab(), "--ours"));
     }
 
     private static void reset(StarterFiles given, List<String> changed, LearnerContext context) throws IOException {

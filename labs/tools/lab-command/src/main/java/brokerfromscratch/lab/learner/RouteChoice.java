@@ -3,9 +3,11 @@ package brokerfromscratch.lab.learner;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.Pace;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.ProjectRecord;
+import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +28,7 @@ public record RouteChoice(LearnerContext context) {
     }
 
     /** Performs {@code lab --pace}. With an empty word, it lists the paces. */
-    public void choosePace(String typed) {
+    public void choosePace(String typed) throws IOException {
         if (typed.isEmpty()) {
             listPaces();
         } else {
@@ -36,16 +38,21 @@ public record RouteChoice(LearnerContext context) {
     }
 
     /** The paces belong to the route from scratch, so this chooses that route, too. */
-    void choose(Pace pace) {
+    void choose(Pace pace) throws IOException {
         context.course().routes().stream().filter(Route::isFromScratch)
             .forEach(route -> context.progress().routeChosen(route.name()));
-        context.progress().paceChosen(pace);
+        var project = context.course().ownBroker();
+        if (project.isEmpty() && ProjectRecord.in(project.sources()).isEmpty()) {
+            context.progress().paceChosen(pace);
+        } else {
+            project.save(project.record().withPace(pace));
+        }
     }
 
     private void listPaces() {
         context.terminal().say("You can build the small broker at three paces, and switch at any time:");
         for (var pace : Pace.values()) {
-            context.terminal().say("%s %-21s%s: %s", context.progress().hasPace(pace) ? "->" : "  ",
+            context.terminal().say("%s %-21s%s: %s", context.hasPace(pace) ? "->" : "  ",
                 LearnerContext.type("--pace", pace.word()), pace.title(), pace.meaning());
         }
     }

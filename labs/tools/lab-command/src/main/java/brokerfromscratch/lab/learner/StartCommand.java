@@ -4,10 +4,12 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.course.Pace;
-import brokerfromscratch.lab.course.StubRequest;
-import brokerfromscratch.lab.course.TaskRoute;
-import brokerfromscratch.lab.course.TaskStart;
+import brokerfromscratch.lab.course.OwnBrokerProject;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.tasks.StubRequest;
+import brokerfromscratch.lab.tasks.TaskRoute;
+import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,9 +17,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "start", description = {
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
-    "Without NN, it picks up where you left off. The other commands use this lab if you don't name one.",
+    "Without NN, it picks up where you left off, or at a terminal begins the recommended route. The other commands use this lab.",
     "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
-    "In labs 31 to 38, it adds your next task if you work task by task. Otherwise, only --ours, --tasks and --stub change files.",
+    "In labs 31 to 38, task by task, it adds the next step's code to your project. A later lab or step jumps ahead, with our",
+    "answers to the tasks you skip. The current step or an earlier one restores the given code. It always saves a copy first.",
+    "At the other paces, only --ours, --tasks and --stub change files.",
     "Example: ./lab start 02, ./lab start 02 --step 3, ./lab start --tasks, or ./lab start 33 3 --tasks"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -30,16 +34,16 @@ public final class StartCommand extends LearnerCommand {
     @Option(names = "--step", paramLabel = "N", description = "The same as STEP.")
     private Integer stepOption;
 
-    @Option(names = "--ours", description = "Labs 31 to 38: save a copy of your sources and replace them with our program "
-        + "as it stands before the step (default: step 1). Your progress is kept.")
+    @Option(names = "--ours", description = "Labs 31 to 38. Task by task: take our answers to the tasks that don't pass, and "
+        + "our code where yours is in the way. At the other paces: replace your sources with our program as it stands before "
+        + "the step (default: step 1).")
     private boolean ours;
 
-    @Option(names = "--tasks", description = "Labs 31 to 38: save a copy of your sources and take our program as it stands after "
-        + "the step, with a stub for each of its tasks. Your answers are kept. With --ours, our answers replace any that "
-        + "were never green. Without a step, it also sets your pace to task by task.")
+    @Option(names = "--tasks", description = "Labs 31 to 38: go task by task. With a step, do so only this once; --ours then "
+        + "replaces the answers that have never passed.")
     private boolean tasks;
 
-    @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: save a copy of your sources and replace "
+    @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: replace "
         + "our answer to one task, such as originalOf, with a stub. Nothing else changes.")
     private String stub;
 
@@ -59,10 +63,17 @@ public final class StartCommand extends LearnerCommand {
         if (tasks && (typed != null || chosen != null) && !(lab(context) instanceof OwnBrokerLab)) {
             throw new WrongUse("--tasks is for labs 31 to 38, as in " + LearnerContext.type("start 33 3 --tasks"));
         }
+        var isNewcomer = typed == null && chosen == null && !tasks
+            && context.course().forNewcomer(context.progress()).isPresent();
+        tasks |= isNewcomer && context.terminal().isInteractive() && context.course().ownBroker().isEmpty();
         if (tasks && chosen == null) {
             new RouteChoice(context).choose(Pace.TASKS);
         }
         start(chosen, context);
+        if (isNewcomer && !tasks) {
+            context.terminal().say("%nWe recommend beginning with the small broker instead: %s",
+                LearnerContext.type("start --tasks"));
+        }
         return 0;
     }
 
@@ -79,7 +90,8 @@ public final class StartCommand extends LearnerCommand {
         if (route.isPresent()) {
             route.get().open((OwnBrokerLab) lab, stepOrNull, ours);
         } else if (tasks) {
-            new TaskStart((OwnBrokerLab) lab, lab.file().step(stepOrNull).number(), context).run(ours);
+            var target = new Stop(Integer.parseInt(lab.lab()), lab.file().step(stepOrNull).number());
+            new TaskStart(context, target, true, ours).run(OwnBrokerProject.restoring(target, false));
         } else {
             lab.start(stepOrNull, ours, context);
         }

@@ -14,13 +14,13 @@ import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Progress;
-import brokerfromscratch.lab.course.TaskRoute;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.FullScreen;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
     "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
     "One screen shows the next requirement. Press a key for a hint, the step, the chapter, the report or the moment.",
     "In labs 31 to 38, your step's quick tests run first. If you work task by task, press n to get the next task.",
+    "Naming a later lab then jumps there, with our answers to the tasks you skip. At a terminal, it asks first.",
     "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -75,6 +76,11 @@ public final class WatchCommand implements Callable<Integer> {
     private List<String> bringTask(TaskRoute route, LearnerContext context) throws IOException {
         var printed = new ByteArrayOutputStream();
         var silent = LearnerContext.at(context.repository(), Terminal.into(new PrintStream(printed, true, UTF_8)));
+        var skipped = typed == null ? List.<Piece>of() : route.skippedOnWayTo((OwnBrokerLab) context.lab(typed));
+        if (!skipped.isEmpty() && context.terminal().isInteractive() && !String.valueOf(context.terminal().ask(
+                "Jump to lab %s, with our answers to %d tasks? [y/N]".formatted(typed, skipped.size()))).matches("(?i)y(es)?")) {
+            typed = null;
+        }
         var isElsewhere = typed != null && route.stepIn(context.lab(typed).lab()).isEmpty();
         if (isElsewhere || route.canGoOn()) {
             var quiet = TaskRoute.through(context.course().ownBrokerLabs().get(0), silent).orElseThrow();
@@ -119,7 +125,7 @@ public final class WatchCommand implements Callable<Integer> {
             }
         }
         if (state.nextLab().isEmpty() && context.progress().current().equals(Optional.of(lab.lab()))) {
-            terminal.say("%s", Paragraph.indented("", new NextStep(context).inOneLine()));
+            terminal.say("%s", Paragraph.indented("", TaskRoute.nextStep(context).inOneLine()));
         }
         return state.nextLab();
     }

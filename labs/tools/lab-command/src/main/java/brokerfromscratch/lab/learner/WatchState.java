@@ -10,9 +10,8 @@ import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.NextStep;
-import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.rules.RulesReport;
+import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.screen.Line;
 import brokerfromscratch.lab.screen.Page;
@@ -20,6 +19,7 @@ import brokerfromscratch.lab.screen.Standing;
 import brokerfromscratch.lab.screen.WatchScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -78,7 +78,8 @@ final class WatchState {
         if (quick == null || isCheckStale) {
             return quick != null;
         }
-        var isStepGreen = standing.report().isGreen(quick.verdicts().get(0).task().step());
+        var isStepGreen = quick.verdicts().stream().map(Verdict::task)
+            .allMatch(task -> lab.lab().equals(String.valueOf(task.lab())) && standing.report().isGreen(task.step()));
         return quick.exitCode() == 0 ? isStepGreen && canGoOn() && !standing.isDone() : !isStepGreen;
     }
 
@@ -286,6 +287,6 @@ final class WatchState {
     private String afterwards() {
         return !standing.isDone() ? "" : context.course().next(lab.lab(), context.progress())
             .map(next -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(next).folder()))
-            .orElseGet(() -> new NextStep(context).inOneLine());
+            .orElseGet(() -> TaskRoute.nextStep(context).inOneLine());
     }
 }

@@ -36,6 +36,7 @@ import brokerfromscratch.lab.learner.WhichCommand;
 import brokerfromscratch.lab.pages.BookCommand;
 import brokerfromscratch.lab.pages.SlidesCommand;
 import brokerfromscratch.lab.sites.SiteCommand;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -154,6 +155,7 @@ final class Lab implements Callable<Integer> {
             try {
                 OldToolFolders.removeFrom(Repository.ofThisCommand());
                 ImportCommand.startNewEditions(Repository.ofThisCommand());
+                TaskRoute.followProject(LearnerContext.ofThisCommand());
             } catch (IOException | LabException e) {
                 throw new CommandLine.ExecutionException(parsed.commandSpec().commandLine(), e.getMessage(), e);
             }
@@ -173,7 +175,7 @@ final class Lab implements Callable<Integer> {
 
     /** {@code lab} alone: one screen, or the whole course. */
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if (pace != null && route != null && !route.equals("scratch")) {
             throw new WrongUse("only the scratch route has paces");
         } else if (pace != null) {

@@ -1,9 +1,9 @@
 package brokerfromscratch.lab.pieces;
 
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +15,7 @@ import java.util.stream.Stream;
 public record JavaFile(List<String> importable, List<String> code) {
     public static final String PACKAGE = "ownbroker";
 
-    static final Pattern STRING_OR_COMMENT = Pattern.compile("\"[^\"\n]*\"|//.*|(?s:/\\*.*?\\*/)");
-
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (.*);");
-    private static final Pattern SIMPLE_NAME = Pattern.compile("(?<![\\w.])[A-Z]\\w*");
 
     static JavaFile parse(String text, Stream<String> earlierImports) {
         var imports = Stream.concat(IMPORT.matcher(text).results().map(found -> found.group(1)), earlierImports);
@@ -28,8 +25,9 @@ public record JavaFile(List<String> importable, List<String> code) {
 
     /** Returns the import statements that the code needs. */
     public List<String> imports() {
-        var bare = STRING_OR_COMMENT.matcher(String.join("\n", code)).replaceAll("");
-        var used = SIMPLE_NAME.matcher(bare).results().map(MatchResult::group).collect(Collectors.toSet());
+        var words = Token.wordsOf(Token.allIn(String.join("\n", code)));
+        var used = IntStream.range(0, words.size()).filter(index -> index == 0 || !words.get(index - 1).equals("."))
+            .mapToObj(words::get).collect(Collectors.toSet());
         return importable.stream().filter(name -> used.contains(name.substring(name.lastIndexOf('.') + 1)))
             .map(name -> "import " + name + ";").toList();
     }

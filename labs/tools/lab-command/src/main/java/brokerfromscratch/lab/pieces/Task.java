@@ -47,8 +47,7 @@ public record Task(List<String> signature, List<String> body, List<String> alter
 
     /** Returns true if some code still throws this task's stub, whatever else it does. A stub in a comment doesn't count. */
     public boolean isOpenIn(String code) {
-        var message = '"' + YOUR_TURN + method() + '"';
-        return JavaFile.STRING_OR_COMMENT.matcher(code).results().anyMatch(found -> found.group().equals(message));
+        return Token.wordsOf(Token.allIn(code)).contains('"' + YOUR_TURN + method() + '"');
     }
 
     /** Returns a file of ours with the stub in place of our answer. The imports stay, because the reader may need them. */

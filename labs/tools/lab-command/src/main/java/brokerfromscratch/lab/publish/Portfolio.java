@@ -17,9 +17,9 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.course.Route;
-import brokerfromscratch.lab.course.TaskJudge;
-import brokerfromscratch.lab.course.TaskResult;
 import brokerfromscratch.lab.publish.Readme.Section;
+import brokerfromscratch.lab.tasks.TaskJudge;
+import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +171,7 @@ public final class Portfolio {
     /** The progress describes the clone's files, so it doesn't count for a file that differs in the published folder. */
     private List<TaskResult> tasks(OwnBrokerLab lab, LabSnapshot work, Path sources, Path scratch) throws IOException {
         var inClone = projects.containsKey(lab) ? work : LabSnapshot.read(lab, lab.sourceRoot());
-        var given = new TreeMap<>(context.progress().tasksGiven());
+        var given = new TreeMap<>(lab.shared().record().given());
         lab.pieces().tasks().stream()
             .filter(task -> !Arrays.equals(work.sources().get(task.path()), inClone.sources().get(task.path())))
             .forEach(task -> given.remove(task.id()));

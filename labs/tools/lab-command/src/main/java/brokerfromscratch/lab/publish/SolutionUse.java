@@ -3,7 +3,7 @@ package brokerfromscratch.lab.publish;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.Progress;
-import brokerfromscratch.lab.course.TaskResult;
+import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,34 +10,34 @@ import java.util.Set;
 /** Finds all differences between a project and our program at the reader's position. */
 final class Comparison {
     private final GuidedWay book;
-    private final Position position;
+    private final Matching matching;
     private final Set<String> revised;
     private final List<Finding> findings = new ArrayList<>();
     private boolean meetsRevisedPieces;
 
     /** @param revised the ids of the pieces that have changed since the project was begun. They get no findings */
-    Comparison(GuidedWay book, List<Outline> files, Position position, Set<String> revised) {
+    Comparison(GuidedWay book, List<Outline> files, Matching matching, Set<String> revised) {
         this.book = book;
-        this.position = position;
+        this.matching = matching;
         this.revised = revised;
         book.history().keySet().forEach(this::compare);
-        files.forEach(file -> findings.addAll(Imports.compare(file.source(), book, position.reached())));
+        files.forEach(file -> findings.addAll(Imports.compare(file.source(), book, matching.reached())));
     }
 
     private void compare(String member) {
-        var version = position.ours(member);
+        var version = matching.ours(member);
         var editors = book.editorsOf(member, version.index());
         if (version.code().isEmpty() && editors.isEmpty()) {
             return;
         }
-        var ours = position.compared(member, version.code());
+        var ours = matching.compared(member, version.code());
         for (var difference : differencesIn(member, ours, editors)) {
             var remover = removerOf(difference, editors);
             var piece = remover.orElseGet(() -> authorOf(difference, member, ours));
             var isUntyped = difference.yours().isEmpty() || remover.isPresent();
             if (isRevised(piece) || !isUntyped && mayBeOlder(difference, member)) {
                 meetsRevisedPieces = true;
-            } else if (!isUntyped || book.pieces().indexOf(piece) <= position.reached()) {
+            } else if (!isUntyped || book.pieces().indexOf(piece) <= matching.reached()) {
                 findings.add(Finding.of(difference, piece, remover.isPresent()));
             }
         }
@@ -45,14 +45,14 @@ final class Comparison {
 
     /** Leaves out the order of cases, and the lines that serve the reader's own members, such as an answer's field. */
     private List<Difference> differencesIn(String member, Code ours, List<Piece> editors) {
-        var all = new ArrayList<>(Difference.between(position.compared(member, position.yours(member)), ours));
+        var all = new ArrayList<>(Difference.between(matching.compared(member, matching.yours(member)), ours));
         all.removeIf(each -> each.isMove() && (each.ours().first().is("case") || member.endsWith("{}")));
         var additions = all.stream().filter(each -> each.ours().isEmpty() && ours.sharedWith(each.yours()) == 0)
             .filter(each -> removerOf(each, editors).isEmpty()).toList();
-        if (additions.stream().map(Difference::yours).anyMatch(position::usesOwnMember)) {
+        if (additions.stream().map(Difference::yours).anyMatch(matching::usesOwnMember)) {
             all.removeAll(additions);
         }
-        position.copiesOf(member).forEach(copy -> all.add(new Difference(copy.statements().get(0), Code.NONE, null)));
+        matching.copiesOf(member).forEach(copy -> all.add(new Difference(copy.statements().get(0), Code.NONE, null)));
         return all;
     }
 
@@ -71,10 +71,10 @@ final class Comparison {
         if (!difference.ours().isEmpty() && !difference.isMove()) {
             return book.authorOf(difference.firstIn(difference.ours()));
         }
-        var involved = difference.isMove() ? difference.crossedIn(position.yours(member)) : difference.yours();
+        var involved = difference.isMove() ? difference.crossedIn(matching.yours(member)) : difference.yours();
         return ours.statements().stream().filter(our -> our.size() > 2 && involved.sharedWith(our) > 0)
             .map(our -> book.authorOf(our.first())).max(Comparator.comparingInt(book.pieces()::indexOf))
-            .orElseGet(() -> book.pieces().get(Math.max(0, position.ours(member).index())));
+            .orElseGet(() -> book.pieces().get(Math.max(0, matching.ours(member).index())));
     }
 
     /** We don't know what an earlier release printed. So in a revised member, any extra or moved line may be from there. */

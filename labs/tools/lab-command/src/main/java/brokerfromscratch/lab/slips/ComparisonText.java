@@ -3,6 +3,7 @@ package brokerfromscratch.lab.slips;
 import brokerfromscratch.lab.pieces.Piece;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Puts the results of a comparison into words. After a failure, they fit on one screen. */
 final class ComparisonText {
@@ -13,8 +14,10 @@ final class ComparisonText {
     private final List<String> lines = new ArrayList<>(List.of(
         "Compared with the guided way (a difference isn't always a mistake):"));
     private final Occasion occasion;
+    private final Optional<String> repair;
 
-    ComparisonText(Occasion occasion) {
+    ComparisonText(Occasion occasion, Optional<String> repair) {
+        this.repair = repair;
         this.occasion = occasion;
     }
 
@@ -28,7 +31,9 @@ final class ComparisonText {
         answers.stream().filter(Diagnosis.Answer::isStub).limit(TASKS_NAMED)
             .forEach(stub -> say(stub, "your turn: %s is still the stub"));
         show(diagnosis.differences());
-        sayWhatIsLeft(diagnosis.piecesLeft());
+        repair.filter(any -> !diagnosis.differences().isEmpty())
+            .ifPresent(command -> lines.add("  To restore the given code and keep your answers: " + command));
+        sayWhatIsLeft(repair.isPresent() ? List.of() : diagnosis.piecesLeft());
         var hasNothingElse = lines.size() == 1;
         if (diagnosis.meetsRevisedPieces()) {
             lines.add("  Some pieces have changed since an earlier release, so they aren't compared.");

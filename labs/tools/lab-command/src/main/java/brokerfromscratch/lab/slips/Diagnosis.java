@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Chooses what a reader should know about a comparison, and ranks it. In each list, the likeliest cause comes first. */
-record Diagnosis(GuidedWay book, Position position, Comparison comparison, Occasion occasion) {
+record Diagnosis(GuidedWay book, Matching matching, Comparison comparison, Occasion occasion) {
     /** A task's method in the reader's project. */
     record Answer(Piece task, Code code, boolean isNearFailure) {
         boolean isStub() {
@@ -51,7 +51,7 @@ record Diagnosis(GuidedWay book, Position position, Comparison comparison, Occas
     /** Returns the pieces up to the end of the step, or after a compile error, up to the next one that compiles. */
     private List<Piece> rest() {
         var pieces = book.pieces();
-        return IntStream.range(position.reached() + 1, occasion.is(FAILED_RULE) ? 0 : pieces.size())
+        return IntStream.range(matching.reached() + 1, occasion.is(FAILED_RULE) ? 0 : pieces.size())
             .takeWhile(index -> occasion.is(COMPILE_ERROR) ? !pieces.get(index - 1).runs()
                 : occasion.orderOf(pieces.get(index)) <= 0)
             .mapToObj(pieces::get).toList();
@@ -64,8 +64,8 @@ record Diagnosis(GuidedWay book, Position position, Comparison comparison, Occas
 
     List<Answer> answers() {
         var tasks = book.tasks();
-        return tasks.keySet().stream().filter(member -> position.isAnswer(member) && !occasion.is(COMPILE_ERROR))
-            .map(member -> new Answer(tasks.get(member), position.yours(member),
+        return tasks.keySet().stream().filter(member -> matching.isAnswer(member) && !occasion.is(COMPILE_ERROR))
+            .map(member -> new Answer(tasks.get(member), matching.yours(member),
                 occasion.names(member.replace("()", ""))
                     || occasion.orderOf(tasks.get(member)) == 0 && !occasion.is(FAILED_RULE)))
             .sorted(Comparator.comparing((Answer each) -> !each.isNearFailure())

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.JavaFile;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.project.Stop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Every version of every member of our small broker, with a stub in each task. Making one parses all pieces, so keep it. */
@@ -21,6 +23,9 @@ public final class GuidedWay {
 
     /** A member as it is after the piece with this index. */
     record Version(int index, Code code) {}
+
+    /** The step up to which {@code lab} has supplied the code, and the command that restores it. */
+    public record Supplied(Stop step, String repair) {}
 
     private final List<Piece> pieces;
     private final Map<String, List<Version>> history = new LinkedHashMap<>();       // by member, oldest first
@@ -49,22 +54,26 @@ public final class GuidedWay {
     /**
      * Returns the lines that show where a project differs from the book. There are none if it has another design.
      *
-     * @param sources the folder {@code src/main/java}
-     * @param revised the ids of the pieces that have changed since the project was begun
+     * @param sources  the folder {@code src/main/java}
+     * @param revised  the ids of the pieces that have changed since the project was begun
+     * @param supplied empty if the reader types the pieces
      */
-    public List<String> compare(Path sources, Occasion occasion, Set<String> revised) throws IOException {
+    public List<String> compare(Path sources, Occasion occasion, Set<String> revised, Optional<Supplied> supplied)
+            throws IOException {
         var files = Outline.of(OwnBrokerSource.read(sources).files().entrySet().stream()
             .map(file -> new Source(file.getKey().replaceFirst(".*/", ""), file.getValue())).toList());
-        var text = new ComparisonText(occasion);
+        var text = new ComparisonText(occasion, supplied.map(Supplied::repair));
+        var reached = supplied.map(each -> (int) pieces.stream().filter(each.step()::includes).count() - 1);
         var broken = files.stream().filter(file -> file.errorLine() != 0).findFirst();
         if (broken.isPresent()) {
-            return SyntaxSlip.in(broken.get(), this).filter(slip -> new Position(this,
-                files.stream().map(file -> file == broken.get() ? slip.repaired() : file).toList(), revised).followsBook())
+            return SyntaxSlip.in(broken.get(), this).filter(slip -> new Matching(this,
+                files.stream().map(file -> file == broken.get() ? slip.repaired() : file).toList(), revised, reached)
+                    .followsBook())
                 .map(slip -> text.of(slip.finding())).orElse(List.of());
         }
-        var position = new Position(this, files, revised);
-        return !position.followsBook() ? List.of()
-            : text.of(new Diagnosis(this, position, new Comparison(this, files, position, revised), occasion));
+        var matching = new Matching(this, files, revised, reached);
+        return !matching.followsBook() ? List.of()
+            : text.of(new Diagnosis(this, matching, new Comparison(this, files, matching, revised), occasion));
     }
 
     static Source sourceOf(Piece piece, JavaFile file) {

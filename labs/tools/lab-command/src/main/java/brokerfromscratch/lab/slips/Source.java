@@ -1,17 +1,22 @@
 package brokerfromscratch.lab.slips;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The text of a Java file, with a name such as {@code Main.java}. */
 record Source(String name, String text) {
-    private static final Pattern IGNORED_OR_TOKEN = Pattern.compile("//.*|(?s:/\\*.*?\\*/)|\\b(?:import|package)\\s[^;\n]*;?"
-        + "|((?s:\"\"\".*?\"\"\")|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'\\\\?.'|\\p{javaJavaIdentifierPart}+|[<>=!]=|\\S)");
-
     /** Returns the tokens, without comments, imports and the package. The text doesn't have to be valid Java. */
     List<Token> tokens() {
-        return IGNORED_OR_TOKEN.matcher(text).results().filter(found -> found.group(1) != null)
-            .map(found -> at(found.start()).as(found.group())).toList();
+        var tokens = new ArrayList<Token>();
+        var skippedUpTo = 0;
+        for (var found : brokerfromscratch.lab.pieces.Token.allIn(text)) {
+            if (List.of("import", "package").contains(found.text())) {
+                skippedUpTo = found.start() + text.substring(found.start()).split("[;\n]", 2)[0].length() + 1;
+            } else if (!found.isComment() && found.start() >= skippedUpTo) {
+                tokens.add(at(found.start()).as(found.text()));
+            }
+        }
+        return tokens;
     }
 
     Token at(int offset) {

@@ -2,9 +2,9 @@ package brokerfromscratch.lab.classroom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.lab.answers.Given;
-import brokerfromscratch.lab.course.TaskResult;
-import brokerfromscratch.lab.course.TaskResult.State;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.tasks.TaskResult;
+import brokerfromscratch.lab.tasks.TaskResult.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.answers.Given;
+import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class ProgressTest {
         Files.copy(Path.of("src/test/resources/progress/release-10-tasks.json"), file);
         progress.hintsShown("32", 1, 1);
 
-        assertThat(progress.tasksGiven()).isEqualTo(Map.of("31-settings-self", Given.STUB, "31-validate", Given.ANSWER));
+        assertThat(progress.earlierRecord().given()).isEqualTo(Map.of("31-settings-self", Given.STUB, "31-validate", Given.ANSWER));
         assertThat(List.of(1, 2, 3)).map(progress.lab("31")::wasEverGreen).containsExactly(true, true, false);
         assertThat(file).content().contains("untestedStep", "2026-12-30-101500");
     }

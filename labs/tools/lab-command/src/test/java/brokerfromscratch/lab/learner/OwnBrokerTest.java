@@ -14,11 +14,12 @@ import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.project.ProjectRecord;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
@@ -119,15 +120,14 @@ class OwnBrokerTest {
             .replace("\n", "\r\n"));
 
         course.say(new StartCommand(), "31", "3", "--tasks");
-        assertThat(course.say(new StartCommand(), "32", "1", "--tasks")).contains("yours   Topics.validate, but step 31.3");
+        assertThat(course.say(new StartCommand(), "32", "1", "--tasks")).contains("yours   Topics.validate, which hasn't passed");
         assertThat(project()).containsKey("ownbroker/Rules.java");
         assertThat(project().get("ownbroker/Topics.java")).containsOnlyOnce("BitSet legal;")
             .contains("import java.util.BitSet;", "Set<String> taken", "mine(\"}\")", "Errors mine(", " produce(");
 
         course.say(new StartCommand(), "32", "1", "--tasks", "--ours");
-        var expected = new TreeMap<>(OURS.programAfter(32, 1));
-        expected.compute("ownbroker/Partition.java", (path, text) -> OURS.named(32, "store-batch").task().withStubIn(text));
-        assertThat(project()).isEqualTo(expected);
+        assertThat(project().get("ownbroker/Topics.java")).contains(OURS.named(31, "validate").task().body());
+        assertThat(project().get("ownbroker/Partition.java")).contains(OURS.named(32, "store-batch").task().stub());
     }
 
     @Test
@@ -199,19 +199,20 @@ class OwnBrokerTest {
         var latest = ChangedPieces.read(COURSE.resolve("solutions/31-38-own-broker")).latest();
         var fresh = course(root.resolve("fresh"));
         fresh.say(new StartCommand(), "31");
-        assertThat(fresh.progress().piecesRelease()).isEqualTo(latest);
+        assertThat(fresh.ownBroker().record().release()).isEqualTo(latest);
 
         var course = course(root);
         course.write(MAIN, "class Main { int mine; }");
         course.say(new StartCommand(), "31");
         course.say(new SolutionCommand(), "31", "1", "--take", "Frames");
-        assertThat(course.progress().piecesRelease()).isZero();
+        assertThat(course.ownBroker().record().release()).isZero();
 
         course.say(new SolutionCommand(), "31", "1", "--take");
-        assertThat(course.progress().piecesRelease()).isEqualTo(latest);
+        assertThat(course.ownBroker().record().release()).isEqualTo(latest);
 
+        Files.delete(course.ownBroker().sources().resolve(ProjectRecord.PATH));
         course.write(".lab/progress.json", "{ \"piecesRelease\" : 10, \"labs\" : { } }");
-        assertThat(course.progress().piecesRelease()).isEqualTo(10);
+        assertThat(course.ownBroker().record().release()).isEqualTo(10);
     }
 
     @Test
@@ -286,7 +287,7 @@ class OwnBrokerTest {
         course.write(MAIN, OwnBrokerSource.EMPTY.files().get("ownbroker/Main.java"));
         for (var folder : List.of("solutions/31-38-own-broker/src/main", "solutions/31-38-own-broker/pieces",
                 "labs/31-38-own-broker/steps")) {
-            Folders.fill(root.resolve(folder), sourcesIn(COURSE.resolve(folder)));
+            Folders.copy(COURSE.resolve(folder), root.resolve(folder));
         }
         return course;
     }
@@ -296,7 +297,7 @@ class OwnBrokerTest {
     }
 
     private static Map<String, String> sourcesIn(Path folder) {
-        return MarkedLayer.sourceFiles(folder).stream()
+        return MarkedLayer.sourceFiles(folder).stream().filter(file -> file.toString().endsWith(".java"))
             .collect(Collectors.toMap(file -> MarkedLayer.name(folder, file), MarkedLayer::text));
     }
 }

@@ -2,23 +2,30 @@ package brokerfromscratch.lab.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
+import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.course.Pace;
-import brokerfromscratch.lab.course.Stop;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.ProjectRecord;
+import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskRoute;
+import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +56,7 @@ class PaceTest {
 
         assertThat(start("--tasks")).contains("write   " + Verdict.titleOf(first), "from the beginning");
         assertThat(start()).contains(Verdict.titleOf(first) + " is not written yet", "start --ours");
-        assertThat(course.progress().givenUpTo()).contains(new Stop(31, first.step()));
+        assertThat(course.ownBroker().record().step()).isEqualTo(new Stop(31, first.step()));
         assertThat(printed(CourseOverview::showBriefly)).contains("the route from scratch", "task by task", "0 of ", " tasks",
             labs.get(0).file().taskMinutes() + " min", "Your next task is");
     }
@@ -61,8 +68,11 @@ class PaceTest {
         var task = answerTasksHere().get(0);
         assertThat(next()).contains("lab start");
 
-        Files.writeString(labs.get(0).sourceRoot().resolve(task.path()), "// changed\n", StandardOpenOption.APPEND);
+        var line = task.task().alternative().get(0);
+        edit(task.path(), line, "// only a comment\n" + line);
+        assertThat(next()).contains("lab start");
 
+        edit(task.path(), line, "System.exit(1);" + line);
         assertThat(next()).contains("Your next task is " + Verdict.titleOf(task));
     }
 
@@ -77,29 +87,47 @@ class PaceTest {
                 met.addAll(answerTasksHere());
                 start();                            // at the end of a lab, this changes nothing
             }
-            assertThat(course.progress().givenUpTo()).contains(new Stop(numberOf(lab), lab.file().steps().size()));
+            assertThat(course.ownBroker().record().step()).isEqualTo(new Stop(numberOf(lab), lab.file().steps().size()));
             course.progress().passedAgain(lab.file());
             start();
         }
 
         var lab = labs.get(0);
         assertThat(met).isEqualTo(lab.pieces().tasks());
-        assertThat(lab.readProject(lab.sourceRoot(), course.progress().tasksGiven()).states().values()).extracting(Enum::name)
-            .containsOnly("READERS");
+        assertThat(met).map(lab.shared().read()::state).containsOnly(TaskState.READERS);
         assertThat(start()).contains("check 38 --exam");
     }
 
     @Test
-    @Tag("long")
-    @DisplayName("goes on after a green step even if its quick test fails, and with our answer on request")
-    void neverBlocks() throws Exception {
-        printed(context -> new RouteChoice(context).choosePace("tasks"));
-        start("33");
-        course.progress().quickTested(report(tasksHere(), Verdict.Kind.FAILED));
-        course.progress().checked(labs.get(2).file(), Map.of(1, true));
+    @DisplayName("begins with a bare start at a terminal, and is recommended without one")
+    void newcomer() throws Exception {
+        assertThat(course.asked("", new StartCommand())).contains("write   Settings.self");
+        assertThat(OwnBrokerTest.course(root.resolve("script")).say(new StartCommand())).contains("Lab 02", "start --tasks");
+    }
 
-        assertThat(start()).contains("write   Journal.findEntries", "from step 2");
-        assertThat(start("--ours")).contains("ours    Journal.findEntries", "Lab 33, step 3");
+    @Test
+    @DisplayName("leaves another design alone, and a project that was stashed")
+    void obstacles() throws Exception {
+        start("--tasks");
+        var main = OwnBrokerSource.EMPTY.files();
+        Folders.fill(labs.get(0).sourceRoot(), main);
+        assertThatThrownBy(this::start).hasMessageContainingAll("stashed", "start 31 2");
+
+        edit("ownbroker/Main.java", "Exception {", "Exception {" + "System.exit(7);\n".repeat(20));
+        assertThatThrownBy(this::start).hasMessageContainingAll("a design of its own", "--pace design", "start 31 2");
+        assertThat(start("31", "2")).contains("System.exit(7);", "write   Settings.self");
+    }
+
+    @Test
+    @DisplayName("doesn't undo a save that was made while start ran")
+    void savedMeanwhile() throws Exception {
+        start("--tasks");
+        var context = LearnerContext.at(course.repository(), Terminal.into(System.out));
+        var running = new TaskStart(context, new Stop(31, 3), false, false);
+        edit("ownbroker/Broker.java", "class Broker {", "class Broker { // saved");
+
+        assertThatThrownBy(() -> running.run("lab start")).hasMessageContaining("Run it again");
+        assertThat(labs.get(0).sources().resolve("Broker.java")).content().contains("// saved");
     }
 
     @Test
@@ -112,7 +140,7 @@ class PaceTest {
         assertThat(start("--tasks")).contains("Lab 33, step 3", "write   Sequences.originalOf");
         assertThat(start("31")).contains("nothing has changed");
 
-        printed(context -> new RouteChoice(context).choosePace("lines"));
+        choose(Pace.LINES);
         assertThat(start("34")).contains("The guided way");
         assertThat(labs.get(0).sources().resolve("Offsets.java")).doesNotExist();
         assertThatThrownBy(() -> Pace.named("fast")).hasMessageContaining("tasks, lines, design");
@@ -130,30 +158,39 @@ class PaceTest {
     }
 
     @Test
-    @DisplayName("is read from a saved progress file")
-    void savedFile() throws IOException {
+    @DisplayName("is taken over from the progress file of release 10")
+    void savedFile() throws Exception {
         try (var sample = getClass().getResourceAsStream("/progress/release-10-pace.json")) {
             Files.createDirectories(course.repository().learner());
             Files.copy(sample, course.repository().progressFile());
         }
 
-        assertThat(course.progress().pace()).contains(Pace.TASKS);
-        assertThat(printed(CourseOverview::showBriefly)).contains("1 of 5 tasks", "in step 3");
+        var stub = labs.get(0).pieces().named(33, "require-next");
+        Folders.fill(labs.get(0).sourceRoot(), labs.get(0).pieces()
+            .withBodies(task -> task.equals(stub) ? task.task().stub() : task.task().body()).programAfter(33, 3));
+
+        assertThat(printed(CourseOverview::showBriefly)).contains("task by task", "in step 3");
+        assertThat(start()).contains("Sequences.requireNext is not written yet");
+        assertThat(course.repository().progressFile()).content().doesNotContain("givenUpTo", "STUB");
+        assertThat(ProjectRecord.in(labs.get(0).sourceRoot()).orElseThrow())
+            .matches(record -> record.pace() == Pace.TASKS && record.step().equals(new Stop(33, 3)))
+            .extracting(ProjectRecord::given, MAP).containsEntry("33-original", Given.STUB)
+            .containsEntry("31-validate", Given.ANSWER);
     }
 
     private List<Piece> answerTasksHere() throws IOException {
         var tasks = tasksHere();
         for (var task : tasks) {
             var file = labs.get(0).sourceRoot().resolve(task.path());
-            Files.writeString(file, Files.readString(file).replace(task.task().stub().get(0),
+            Files.writeString(file, Files.readString(file).replace(String.join("\n", task.task().stub()),
                 String.join("\n", task.task().alternative())));
         }
-        course.progress().quickTested(report(tasks, Verdict.Kind.PASSED));
+        passed().note(report(tasks, Verdict.Kind.PASSED));
         return tasks;
     }
 
     private List<Piece> tasksHere() {
-        var here = course.progress().givenUpTo().orElseThrow();
+        var here = course.ownBroker().record().step();
         return labs.get(0).pieces().of(here.lab(), here.step()).stream().filter(Piece::isTask).toList();
     }
 
@@ -166,8 +203,22 @@ class PaceTest {
         return Integer.parseInt(lab.lab());
     }
 
+    private Passed passed() {
+        return new Passed(course.ownBroker().read(), course.progress());
+    }
+
+    private void choose(Pace pace) throws IOException {
+        new RouteChoice(LearnerContext.at(course.repository(), Terminal.into(System.out))).choose(pace);
+    }
+
+    private void edit(String path, String old, String text) throws IOException {
+        var file = labs.get(0).sourceRoot().resolve(path);
+        assertThat(file).content().contains(old);
+        Files.writeString(file, Files.readString(file).replace(old, text));
+    }
+
     private String next() {
-        return printed(context -> context.terminal().say("%s", new NextStep(context).inOneLine()));
+        return printed(context -> context.terminal().say("%s", TaskRoute.nextStep(context).inOneLine()));
     }
 
     private String printed(Consumer<LearnerContext> command) {

@@ -2,9 +2,12 @@ package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -96,6 +99,10 @@ final class SmallCourse {
         return Progress.of(repository);
     }
 
+    OwnBrokerProject ownBroker() {
+        return Course.of(repository).ownBroker();
+    }
+
     LayerLab lab() {
         return desk("", System.out).course().lab("02").layerFor("test");
     }
@@ -172,7 +179,9 @@ final class SmallCourse {
     private static String run(Function<PrintStream, LearnerContext> desk, LearnerCommand command, String... words) throws Exception {
         new CommandLine(command).parseArgs(words);
         var out = new ByteArrayOutputStream();
-        command.at(desk.apply(new PrintStream(out, true, StandardCharsets.UTF_8)));
+        var context = desk.apply(new PrintStream(out, true, StandardCharsets.UTF_8));
+        TaskRoute.followProject(context);
+        command.at(context);
         return out.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 

@@ -3,16 +3,20 @@ package brokerfromscratch.lab.learner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import brokerfromscratch.lab.answers.Given;
-import brokerfromscratch.lab.answers.TaskState;
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.project.TaskState;
+import brokerfromscratch.lab.tasks.Passed;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -52,11 +56,12 @@ class TasksTest {
     @DisplayName("keeps a begun answer in any encoding, and is told where --ours replaces it")
     void begun() throws Exception {
         for (var encoding : new String[] {"windows-1252", "UTF-16"}) {
-            var text = Files.readString(topics).replace("throw new Unsupp", "// größer als 0\nthrow new Unsupp");
+            var text = EditorText.decoded(Files.readAllBytes(topics))
+                .replace("throw new Unsupp", "// größer als 0\nthrow new Unsupp");
             Files.writeString(topics, text.replace("\n", "\r\n"), Charset.forName(encoding));
             assertThat(start("32 1 --tasks")).contains("begun   Topics.validate").doesNotContain("were replaced");
         }
-        assertThat(topics).content(StandardCharsets.UTF_8).contains("// größer als 0\n// größer als 0\n");
+        assertThat(topics).content(StandardCharsets.UTF_16).contains("// größer als 0\r\n// größer als 0\r\n", " produce(");
 
         assertThat(start("32 1 --tasks --ours")).containsPattern("ours    Topics.validate, .* yours at Topics.java:\\d+");
     }
@@ -65,6 +70,7 @@ class TasksTest {
     @DisplayName("keeps an answer that has been green, but not one whose step was green only before its stub")
     void wasGreen() throws Exception {
         answer("return Errors.NONE; // mine");
+        new Passed(lab.shared().read(), course.progress()).noteGreen(new Stop(31, 3)::equals);
         course.progress().checked(lab.file(), Map.of(3, true));
         course.progress().checked(lab.file(), Map.of(3, false));
         assertThat(start("32 1 --tasks --ours")).contains("yours   Topics.validate");
@@ -88,16 +94,15 @@ class TasksTest {
     }
 
     @Test
-    @DisplayName("is refused while an answer needs an edit of given code, and goes on with --ours")
+    @DisplayName("keeps an edit of given code that an answer needs, and can restore that code only with --ours")
     void wouldNotCompile() throws Exception {
         answer("return Main.MINE == null ? Errors.NONE : null;");
         var main = lab.sources().resolve("Main.java");
         Files.writeString(main, Files.readString(main).replace("class Main {", "class Main implements Limits {")
             + "interface Limits { String MINE = null; }");
-        course.finish("31");
+        start("32 1 --tasks");
 
-        assertThatThrownBy(() -> start("32 1 --tasks"))
-            .hasMessageContainingAll("nothing has changed", "MINE", "implements Limits");
+        assertThatThrownBy(() -> start("32 1 --tasks")).hasMessageContainingAll("nothing has changed", "MINE", "--tasks --ours");
         assertThat(main).content().contains("implements Limits");
 
         assertThat(start("32 1 --tasks --ours")).contains("ours    Topics.validate", "implements Limits");
@@ -124,12 +129,12 @@ class TasksTest {
     void record() throws Exception {
         var fresh = OwnBrokerTest.course(root.resolve("new"));
         fresh.say(new ImportCommand(), root.resolve("here").toString());
-        assertThat(fresh.progress().tasksGiven()).containsEntry(VALIDATE, Given.STUB).containsValue(Given.ANSWER);
+        assertThat(fresh.ownBroker().record().given()).containsEntry(VALIDATE, Given.STUB).containsValue(Given.ANSWER);
 
         fresh.say(new ResetCommand(), "31", "Topics.java");
-        assertThat(fresh.progress().tasksGiven()).isNotEmpty().doesNotContainKey(VALIDATE);
+        assertThat(fresh.ownBroker().record().given()).isNotEmpty().doesNotContainKey(VALIDATE);
         fresh.say(new ResetCommand(), "31");
-        assertThat(fresh.progress().tasksGiven()).isEmpty();
+        assertThat(fresh.ownBroker().record().given()).isEmpty();
     }
 
     private String start(String arguments) throws Exception {
@@ -137,11 +142,11 @@ class TasksTest {
     }
 
     private void answer(String code) throws IOException {
-        var stub = lab.pieces().named(31, "validate").task().stub().get(0).strip();
+        var stub = lab.pieces().named(31, "validate").task().stub().stream().collect(Collectors.joining("\n")).strip();
         Files.writeString(topics, Files.readString(topics).replace(stub, code));
     }
 
     private TaskState state() throws IOException {
-        return lab.readProject(lab.sourceRoot(), course.progress().tasksGiven()).states().get(VALIDATE);
+        return lab.shared().read().state(lab.pieces().named(31, "validate"));
     }
 }

@@ -7,7 +7,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.Progress;
-import brokerfromscratch.lab.course.TaskResult;
+import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +94,7 @@ class ComparisonTest {
             """.replace("    ", "\t").replace("\n", "\r\n");
         Files.writeString(Folders.fill(sources, project).resolve("ownbroker/Frames.java"), text, encoding);
 
-        assertThat(BOOK.compare(sources, new Occasion(Occasion.Kind.REQUEST, 31, 1, ""), revised))
+        assertThat(BOOK.compare(sources, new Occasion(Occasion.Kind.REQUEST, 31, 1, ""), revised, Optional.empty()))
             .hasSize(2).endsWith("  " + MATCHES);
     }
 
@@ -311,7 +312,7 @@ class ComparisonTest {
 
     private String afterFailureOf(int lab, int step) throws IOException {
         var occasion = new Occasion(Occasion.Kind.FAILED_CHECK, lab, step, "");
-        return String.join("\n", BOOK.compare(Folders.fill(sources, project), occasion, revised)) + "\n";
+        return String.join("\n", BOOK.compare(Folders.fill(sources, project), occasion, revised, Optional.empty())) + "\n";
     }
 
     private static String piece(int lab, String name) {

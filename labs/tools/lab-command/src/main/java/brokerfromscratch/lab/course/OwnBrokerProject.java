@@ -1,0 +1,165 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.EditorText;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.OpenTodo;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.marks.SourceLimits;
+import brokerfromscratch.lab.pieces.ChangedPieces;
+import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.OurCode;
+import brokerfromscratch.lab.project.ProjectRecord;
+import brokerfromscratch.lab.project.ReaderProject;
+import brokerfromscratch.lab.project.Stop;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import javax.tools.ToolProvider;
+
+/** The project that labs 31 to 38 share, on the disk. What it reads is kept, because that is too slow to repeat. Thread-safe. */
+public final class OwnBrokerProject {
+    static final String FOLDER = "31-38-own-broker";
+
+    private final Repository repository;
+    private final Path sources;
+    private final Path solution;
+    private Pieces pieces;                          // each is null until it is needed
+    private OurCode ours;
+    private ReaderProject last;
+
+    private interface Reading<T> {
+        T get() throws IOException;
+    }
+
+    OwnBrokerProject(Repository repository) {
+        this.repository = repository;
+        sources = repository.root().resolve("labs").resolve(FOLDER).resolve("src/main/java");
+        solution = repository.root().resolve("solutions").resolve(FOLDER);
+    }
+
+    public Path sources() {
+        return sources;
+    }
+
+    public synchronized Pieces pieces() {
+        pieces = pieces == null ? ofOurs(() -> Pieces.read(solution)) : pieces;
+        return pieces;
+    }
+
+    public synchronized OurCode ours() {
+        if (ToolProvider.getSystemJavaCompiler() == null) {
+            throw new LabException("this Java installation has no compiler, so lab can't read your code. Use a JDK");
+        }
+        ours = ours == null ? ofOurs(() -> new OurCode(pieces(), solution)) : ours;
+        return ours;
+    }
+
+    int latestRelease() {
+        return ofOurs(() -> ChangedPieces.read(solution)).latest();
+    }
+
+    private <T> T ofOurs(Reading<T> reading) {
+        try {
+            return reading.get();
+        } catch (IllegalArgumentException | IOException | UncheckedIOException e) {
+            throw new LabException("our broker in %s was changed or is incomplete: %s"
+                .formatted(repository.show(solution), e.getMessage()), e);
+        }
+    }
+
+    /** Returns the project's record, or else what release 10 kept in the progress file. Only {@link #read} checks it. */
+    public ProjectRecord record() {
+        return ProjectRecord.in(sources).orElseGet(Progress.of(repository)::earlierRecord);
+    }
+
+    public void save(ProjectRecord record) throws IOException {
+        record.writeTo(sources);
+        Progress.of(repository).recordMoved(record.pace());
+    }
+
+    /** Returns true as long as the learner has only the empty {@code main}. */
+    public boolean isEmpty() {
+        return MarkedLayer.sourceFiles(sources).stream().filter(file -> file.toString().endsWith(".java"))
+            .allMatch(file -> OpenTodo.linesOf(file)
+                .equals(OwnBrokerSource.EMPTY.files().getOrDefault(MarkedLayer.name(sources, file), "").lines().toList()));
+    }
+
+    /** Reads the learner's project, without any file that exceeds our limits. */
+    public synchronized ReaderProject read() {
+        try {
+            var files = new TreeMap<>(OwnBrokerSource.read(sources).files());
+            var record = record();
+            if (last == null || !last.files().equals(files) || !last.record().equals(record)) {
+                if (excessIn(sources).isPresent()) {
+                    files.keySet().removeIf(path -> excessIn(sources.resolve(path)).isPresent());
+                }
+                last = new ReaderProject(ours(), files, record);
+            }
+            return last;
+        } catch (NoSuchFileException e) {
+            return read();                          // an editor is replacing a file
+        } catch (IOException e) {
+            throw new LabException("cannot read your project: " + e, e);
+        }
+    }
+
+    /**
+     * Reads any small broker.
+     *
+     * @param folder such as {@code src/main/java}
+     * @param given  what {@code lab} gave for each task, in case the sources have no record
+     */
+    public ReaderProject read(Path folder, Map<String, Given> given) throws IOException {
+        SourceLimits.require(folder);
+        return new ReaderProject(ours(), OwnBrokerSource.read(folder).files(),
+            ProjectRecord.in(folder).orElse(ProjectRecord.ofTasks(given)));
+    }
+
+    /** Returns the limit that a file or a folder exceeds, in words. */
+    public static Optional<String> excessIn(Path path) {
+        try {
+            SourceLimits.require(path);
+            return Optional.empty();
+        } catch (LabException | IOException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /**
+     * Saves a copy of the sources, and then writes the files that differ, each in the encoding that it had.
+     *
+     * @param before the project from which the files were made. If an editor has saved since, nothing is written
+     * @return the copy, unless there was nothing to save or to write
+     */
+    public Optional<Path> write(ReaderProject before, Map<String, String> files, OwnBrokerLab lab) throws IOException {
+        var old = OwnBrokerSource.read(sources).files();
+        var copy = old.equals(files) || isEmpty() ? Optional.<Path>empty() : Optional.of(lab.starters().saveAll());
+        if (!read().files().equals(before.files())) {
+            throw new LabException("a file was saved while this command ran, so it has changed nothing. Run it again");
+        }
+        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
+        for (var path : old.keySet().stream().filter(path -> !files.containsKey(path)).toList()) {
+            Files.delete(sources.resolve(path));
+        }
+        for (var path : files.keySet().stream().filter(path -> !files.get(path).equals(old.get(path))).toList()) {
+            var file = sources.resolve(path);
+            Files.createDirectories(file.getParent());
+            Files.write(file, EditorText.encodedLike(Files.exists(file) ? Files.readAllBytes(file) : new byte[0],
+                files.get(path)));
+        }
+        return copy;
+    }
+
+    /** Returns the command that restores the given code of a step, at any pace. */
+    public static String restoring(Stop step, boolean isAtTaskPace) {
+        return LearnerContext.type("start", step.lab(), Math.max(1, step.step())) + (isAtTaskPace ? "" : " --tasks");
+    }
+}

@@ -1,0 +1,71 @@
+package brokerfromscratch.lab.project;
+
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Token;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds the lines that a reader has written and that new files lack. It looks only at the result, not at how it was made. */
+final class LostLines {
+    private final ReaderProject project;
+    private final Set<Part> skipped;
+    private final Set<Place> lost = new TreeSet<>(Comparator.comparing(Place::path).thenComparing(Place::line));
+
+    private LostLines(ReaderProject project, Map<String, String> files, List<Piece> skippedTasks) {
+        this.project = project;
+        skipped = skippedTasks.stream().flatMap(task -> project.method(task).stream()).collect(Collectors.toSet());
+        var changed = new TreeMap<>(project.files());
+        changed.entrySet().removeAll(files.entrySet());
+        var results = new TreeMap<>(files);
+        results.keySet().retainAll(changed.keySet());
+        var after = PartScanner.partsIn(results);
+        for (var path : changed.keySet()) {
+            var comments = Token.allIn(files.getOrDefault(path, "")).stream().filter(Token::isComment).toList();
+            compare(path, project.parts().get(path), project.given().get(path), after.get(path), Statement.wordingOf(comments));
+            for (var statement : project.unreadable(path)) {
+                add(path, changed.get(path), statement, !project.ours().wasGiven(path, statement.key()), "");
+            }
+        }
+    }
+
+    /** @param skippedTasks those whose answer is reported as a whole */
+    static List<Place> in(ReaderProject project, Map<String, String> files, List<Piece> skippedTasks) {
+        return List.copyOf(new LostLines(project, files, skippedTasks).lost);
+    }
+
+    /** Returns all lines that the reader has written, apart from their answers. */
+    static List<Place> ofAll(ReaderProject project) {
+        return in(project, Map.of(), project.tasks());
+    }
+
+    /** Both {@code given} and {@code result} may be null. */
+    private void compare(String path, Part theirs, Part given, Part result, String commentsLeft) {
+        var givenKeys = new ArrayList<>(given == null ? List.of() : Statement.keysOf(given.statements()));
+        var resultKeys = new ArrayList<>(result == null ? List.of() : Statement.keysOf(result.statements()));
+        var isAnswer = project.tasks().stream().anyMatch(task -> project.method(task).orElse(null) == theirs);
+        for (var statement : theirs.statements()) {
+            var isOurs = givenKeys.remove(statement.key()) || theirs.kind() == Part.Kind.FILE
+                || (isAnswer || project.isFromEarlierRelease()) && project.ours().wasGiven(path, statement.key());
+            add(path, theirs.source(), statement, !resultKeys.remove(statement.key()) && !isOurs, commentsLeft);
+        }
+        var toGiven = Part.pair(theirs.children(), given == null ? List.of() : given.children());
+        var toResult = Part.pair(theirs.children(), result == null ? List.of() : result.children());
+        theirs.children().stream().filter(child -> !skipped.contains(child))
+            .forEach(child -> compare(path, child, toGiven.get(child), toResult.get(child), commentsLeft));
+    }
+
+    private void add(String path, String source, Statement statement, boolean isCodeLost, String commentsLeft) {
+        if (isCodeLost && !statement.key().matches("(?s)}.*|[);]*")) {
+            lost.add(Place.of(path, source, statement.firstCode()));
+        }
+        project.ours().ownComments(path, statement).stream()
+            .filter(comment -> !commentsLeft.contains(Statement.wordingOf(List.of(comment))))
+            .forEach(comment -> lost.add(Place.of(path, source, comment)));
+    }
+}

@@ -1,0 +1,203 @@
+package brokerfromscratch.lab.project;
+
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.Analysis.CompileError;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Takes a project to a step, in memory. If the merged files don't compile, it gives up more and more of the reader's version
+ * until they do. So the caller must look at what it took, and decide whether to write the files.
+ */
+public final class Move {
+    /**
+     * @param stubs      the tasks that get a stub if their method is added or written. The others get our answer
+     * @param written    the tasks whose method is replaced
+     * @param restores   true to restore all given code, which going back needs, too
+     * @param mayReplace true to give up answers and anything else that doesn't compile
+     * @param unproven   the answers to give up first
+     */
+    public record Plan(Stop target, List<Piece> stubs, List<Piece> written, boolean restores, boolean mayReplace,
+            List<Piece> unproven) {}
+
+    private final Plan plan;
+    private final Analysis analysis;
+    private final Map<String, String> program;
+    private final Set<Piece> written;
+    private final Set<String> restored = new HashSet<>();
+    private final List<Renaming> renamings = new ArrayList<>();
+    private final List<Place> overlaps;
+    private final Optional<CompileError> causedError;
+    private final boolean hasCompiled;
+    private final boolean undoesRenamings;
+    private ReaderProject named;                    // the project after the renamings, which keep all line numbers
+    private ReaderProject project;                  // the same without what was given up
+    private Merge merge;
+    private Map<String, String> files;
+    private Optional<CompileError> error;
+
+    public Move(ReaderProject original, Plan plan, Analysis analysis) {
+        this.plan = plan;
+        this.analysis = analysis;
+        var target = plan.target();
+        program = plan.restores() ? original.ours().pieces().programAfter(target.lab(), target.step())
+            : original.position().programFrom(target);
+        written = new HashSet<>(plan.written());
+        restored.addAll(plan.restores() ? program.keySet() : Set.of());
+        named = original;
+        rename(Renaming.neededFor(original, program));
+        attempt();
+        hasCompiled = error.isEmpty() || analysis.firstError(original.files()).isEmpty();
+        causedError = error.filter(any -> hasCompiled);
+        var places = new ArrayList<>(merge.overlaps());
+        undoesRenamings = named.renamed().keySet().stream().anyMatch(renaming -> plan.restores() || error.isPresent()
+            || !places.isEmpty() || written.stream().anyMatch(task -> task.task().method().equals(renaming.to())));
+        if (undoesRenamings) {
+            places.addAll(0, named.renamed().values());
+            rename(List.copyOf(named.renamed().keySet()));
+            written.removeIf(task -> original.method(task).isEmpty() && named.hasWorkIn(task) && target.includes(task));
+            attempt();
+        }
+        overlaps = List.copyOf(places);
+        compile();
+    }
+
+    private void rename(List<Renaming> more) {
+        for (var renaming : more) {
+            named = named.with(renaming.applyTo(named.files(), analysis), named.record());
+        }
+        renamings.addAll(more);
+        project = named;
+    }
+
+    private void attempt() {
+        merge = new Merge(project, program, plan.stubs(), written, restored);
+        files = merge.files();
+        error = analysis.firstError(files);
+    }
+
+    private void compile() {
+        while (error.isPresent() && (plan.mayReplace() || hasCompiled) && retreatFrom(error.get().place())) {
+            attempt();
+        }
+    }
+
+    /** Gives up the least that might remove an error. Returns false if nothing is left. */
+    private boolean retreatFrom(Place place) {
+        var path = place.path();
+        var offset = files.get(path).lines().limit(place.line() - 1L).mapToInt(line -> line.length() + 1).sum()
+            + files.get(path).lines().skip(place.line() - 1L).findFirst().orElse("").indexOf(place.text());
+        var around = PartScanner.partsIn(Map.of(path, files.get(path))).get(path).children().stream()
+            .flatMap(type -> Stream.concat(Stream.of(type), type.children().stream())).filter(part -> part.contains(offset))
+            .map(Part::signature).toList();
+        var answer = project.tasks().stream().filter(task -> plan.mayReplace() && task.path().equals(path)
+            && !written.contains(task) && project.method(task).filter(method -> around.contains(method.signature())).isPresent())
+            .findFirst();
+        var own = project.own().stream().filter(each -> each.path().equals(path) && around.contains(each.part().signature()))
+            .findFirst();
+        return answer.filter(plan.unproven()::contains).map(written::add).orElse(false) || own.map(this::drop).orElse(false)
+            || restored.add(path) || restored.addAll(program.keySet()) || answer.map(written::add).orElse(false)
+            || plan.mayReplace() && (beginAfresh(Set.of(path)) || beginAfresh(project.files().keySet()));
+    }
+
+    private boolean drop(OwnMember member) {
+        var texts = new TreeMap<>(project.files());
+        var part = member.part();
+        texts.put(member.path(), part.source().substring(0, part.start()) + part.source().substring(part.end()));
+        if (project.parts().get(member.path()).children().equals(List.of(part))) {
+            texts.remove(member.path());
+        }
+        return continueWith(texts);
+    }
+
+    /** Keeps only the answers of these files. */
+    private boolean beginAfresh(Set<String> paths) {
+        var texts = new TreeMap<>(project.files());
+        paths.forEach(path -> texts.compute(path, (any, text) -> Optional.ofNullable(project.given().get(path))
+            .map(Part::source).orElse(null)));
+        for (var task : project.tasks().stream().filter(each -> paths.contains(each.path())).toList()) {
+            project.ours().methodIn(project.given(), task).ifPresent(ours -> texts.compute(task.path(), (path, text) ->
+                text.replace(ours.text(), project.method(task).filter(any -> !project.syntaxErrors().containsKey(path))
+                    .map(Part::text).orElseGet(() -> task.task().withStubIn(ours.text())))));
+        }
+        return continueWith(texts);
+    }
+
+    private boolean continueWith(Map<String, String> texts) {
+        var isNew = !texts.equals(project.files());
+        project = project.with(texts, project.record());
+        return isNew;
+    }
+
+    /** Writes the methods of these tasks, too. */
+    public void replace(List<Piece> tasks) {
+        if (written.addAll(tasks)) {
+            attempt();
+            compile();
+        }
+    }
+
+    /**
+     * Adds the answers that had to leave the project when it went back, with what they need. Call this last.
+     *
+     * @return the tasks whose answers are back, which are none if they don't compile here
+     */
+    public List<Piece> addAnswers(ReaderProject saved, List<Piece> tasks) {
+        var there = new Move(saved, new Plan(plan.target(), List.of(), List.of(), true, true, tasks), analysis);
+        var back = tasks.stream().filter(task -> saved.hasWorkIn(task) && !there.written.contains(task)).toList();
+        var here = project.with(files, project.record().at(plan.target(), project.record().release()));
+        var withAnswers = new TreeMap<>(there.files);
+        withAnswers.keySet().removeIf(path -> !program.containsKey(path) && files.containsKey(path));
+        here.given().forEach((path, file) -> withAnswers.putIfAbsent(path, file.source()));
+        var merged = new Merge(here, withAnswers, List.of(), back, Set.of()).files();
+        if (error.isEmpty() && analysis.firstError(merged).isPresent()) {
+            return List.of();
+        }
+        files = merged;
+        return back;
+    }
+
+    public Map<String, String> files() {
+        return files;
+    }
+
+    /** Returns true if the reader's method of this task is in the files, whether it has an answer or not. */
+    public boolean keeps(Piece task) {
+        return !written.contains(task) && project.method(task).isPresent() && (plan.target().includes(task) || !plan.restores());
+    }
+
+    /** Returns the reader's edits that a plain merge can't keep. */
+    public List<Place> overlaps() {
+        return overlaps;
+    }
+
+    /** Returns the error of a plain merge, if the project compiled before it. */
+    public Optional<CompileError> causedError() {
+        return causedError;
+    }
+
+    /** Returns the error that the files still have. */
+    public Optional<CompileError> error() {
+        return error;
+    }
+
+    /** Returns true if members that the reader had renamed have our names again. */
+    public boolean undoesRenamings() {
+        return undoesRenamings;
+    }
+
+    public List<Renaming> renamings() {
+        return renamings;
+    }
+
+    /** Returns the reader's lines that the files lack, apart from whole answers. */
+    public List<Place> lost() {
+        return LostLines.in(named, files, named.tasks().stream().filter(task -> named.hasWorkIn(task) && !keeps(task)).toList());
+    }
+}

@@ -1,0 +1,133 @@
+package brokerfromscratch.lab.project;
+
+import brokerfromscratch.lab.pieces.JavaFile;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Token;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Where a project is: its step, and the version of each of our files that it is based on. The record says so, unless the code
+ * clearly fits something else, because an editor can save an old buffer, and Git can bring back some files without the others.
+ *
+ * <p>Code is compared by its phrases of three tokens, so layout, order and a few edits hardly matter.
+ */
+public final class Position {
+    private static final Set<String> ENDS = Set.of(";", "{", "}");          // of statements, and so of phrases
+
+    private final Map<String, List<Piece>> pieces;                          // by path
+    private final Set<String> found = new HashSet<>();                      // the project's phrases
+    private final Map<String, Set<String>> ofVersion;
+    private final Map<String, Integer> applied = new TreeMap<>();           // how many pieces each file has, by path
+    private final Map<Set<String>, Integer> scores = new IdentityHashMap<>();
+    private final Stop step;
+    private final boolean isRecorded;
+
+    /** @param files texts by their path, without the bodies of answers, which may resemble any of our code */
+    Position(OurCode ours, Map<String, String> files, Stop recordedOrNull) {
+        var all = ours.pieces();
+        ofVersion = ours.phrases();
+        pieces = all.all().stream().collect(Collectors.groupingBy(Piece::path));
+        files.forEach((path, text) -> found.addAll(phrasesIn(path, text)));
+        var steps = Stream.concat(Stream.of(Stop.BEGINNING), all.all().stream().map(Stop::of)).distinct().toList();
+        var recorded = Optional.ofNullable(recordedOrNull).filter(stop -> stop.step() == 0 || steps.contains(stop));
+        step = closest(steps, recorded,
+            stop -> pieces.keySet().stream().map(path -> phrasesOf(path, countAt(path, stop))).toList());
+        isRecorded = step.equals(recordedOrNull);
+        pieces.forEach((path, ofFile) -> {
+            // Somebody who types the pieces can be in the middle of a step.
+            var counts = isRecorded ? steps.stream().map(stop -> countAt(path, stop)).distinct().toList()
+                : IntStream.rangeClosed(0, ofFile.size()).boxed().toList();
+            applied.put(path, !isRecorded && !files.containsKey(path) ? 0
+                : closest(counts, Optional.of(countAt(path, step)), count -> List.of(phrasesOf(path, count))));
+        });
+    }
+
+    /**
+     * Prefers another candidate only if the project agrees with it in three quarters of what the two differ in.
+     *
+     * @param phrases returns those of a candidate, file by file
+     */
+    private <T> T closest(List<T> candidates, Optional<T> expected, Function<T, List<Set<String>>> phrases) {
+        var all = candidates.stream().map(phrases).map(this::score).toList();
+        var best = candidates.get(all.indexOf(Collections.max(all)));
+        var ofBest = phrases.apply(best);
+        var ofExpected = phrases.apply(expected.orElse(best));
+        var differing = IntStream.range(0, ofBest.size()).mapToLong(file -> ofBest.get(file).size() + ofExpected.get(file).size()
+            - 2 * ofBest.get(file).stream().filter(ofExpected.get(file)::contains).count()).sum();
+        var isClear = score(ofBest) > 0 && differing > 0 && 2 * (score(ofBest) - score(ofExpected)) >= differing;
+        return isClear ? best : expected.orElse(best);
+    }
+
+    /** Counts the phrases that the project has, minus those that it lacks. */
+    private int score(List<Set<String>> files) {
+        return files.stream().mapToInt(file -> scores.computeIfAbsent(file,
+            any -> file.stream().mapToInt(phrase -> found.contains(phrase) ? 1 : -1).sum())).sum();
+    }
+
+    /** Leaves out our answers, and the printed code that a task replaces. */
+    private Set<String> phrasesOf(String path, int count) {
+        return ofVersion.computeIfAbsent(path + count, any -> {
+            var text = String.join("\n", version(path, count).code());
+            for (var task : pieces.get(path).stream().filter(Piece::isTask).toList()) {
+                var header = String.join("\n", task.task().signature());
+                text = text.replaceFirst("(?s)(" + Pattern.quote(header) + ").*?\n {4}}", "$1}");
+            }
+            return phrasesIn(path, text);
+        });
+    }
+
+    private static Set<String> phrasesIn(String path, String text) {
+        var words = Token.wordsOf(Token.allIn(text));
+        return IntStream.range(2, words.size())
+            .filter(last -> !ENDS.contains(words.get(last - 2)) && !ENDS.contains(words.get(last - 1)))
+            .mapToObj(last -> path + words.get(last - 2) + words.get(last - 1) + words.get(last)).collect(Collectors.toSet());
+    }
+
+    private int countAt(String path, Stop stop) {
+        return (int) pieces.get(path).stream().filter(stop::includes).count();
+    }
+
+    private JavaFile version(String path, int count) {
+        return count == 0 ? pieces.get(path).get(0).before() : pieces.get(path).get(count - 1).after();
+    }
+
+    /** Returns the step whose code the project has. For another design, that is the beginning. */
+    public Stop step() {
+        return step;
+    }
+
+    /** Returns false if the step was worked out from the code. */
+    public boolean isRecorded() {
+        return isRecorded;
+    }
+
+    /** Returns the paths of the files that are from an earlier step than the project. */
+    public List<String> behind() {
+        return applied.keySet().stream().filter(path -> applied.get(path) < countAt(path, step)).toList();
+    }
+
+    /** Returns true if the project was given this piece, even if the reader has changed or removed it since. */
+    public boolean has(Piece piece) {
+        return pieces.get(piece.path()).indexOf(piece) < applied.get(piece.path());
+    }
+
+    /** Returns our program at a step, except that no file is older than the project's. */
+    Map<String, String> programFrom(Stop stop) {
+        var texts = new TreeMap<String, String>();
+        applied.forEach((path, count) -> Optional.of(version(path, Math.max(count, countAt(path, stop))))
+            .filter(file -> !file.code().isEmpty()).ifPresent(file -> texts.put(path, file.text())));
+        return texts;
+    }
+}

@@ -1,0 +1,40 @@
+package brokerfromscratch.lab.project;
+
+import brokerfromscratch.lab.pieces.ParsedFile;
+import brokerfromscratch.lab.pieces.Token;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * A file without the member that has a syntax error. One missing brace would otherwise hide all the answers below it.
+ *
+ * @param rest    has empty lines in place of that member. If no single member is at fault, it is the whole file
+ * @param dropped the statements of that member
+ */
+record SyntaxRepair(ParsedFile rest, int errorLine, List<Statement> dropped) {
+    /** The start of a line that is indented once and follows a blank line, or the last brace of the file. */
+    private static final Pattern BOUNDARY = Pattern.compile("(?<=\n\n)(?=( {2}| {4}|\t)[^\\s}])|(?=}\\s*\\z)");
+
+    static SyntaxRepair of(ParsedFile broken) {
+        var text = broken.text();
+        var starts = BOUNDARY.matcher(text).results().map(MatchResult::start).toList();
+        var candidates = new ArrayList<String>();
+        for (int index = 0; index + 1 < starts.size(); index++) {
+            var member = text.substring(starts.get(index), starts.get(index + 1));
+            candidates.add(text.substring(0, starts.get(index)) + member.replaceAll("[^\n]", "")
+                + text.substring(starts.get(index + 1)));
+        }
+        var parsed = ParsedFile.of(candidates);
+        for (int index = 0; index < parsed.size(); index++) {
+            if (parsed.get(index).errorLine() == 0) {
+                var start = starts.get(index);
+                var tokens = Token.allIn(text.substring(0, starts.get(index + 1))).stream()
+                    .filter(token -> token.start() >= start);
+                return new SyntaxRepair(parsed.get(index), broken.errorLine(), Statement.in(text, tokens.toList()));
+            }
+        }
+        return new SyntaxRepair(broken, broken.errorLine(), List.of());
+    }
+}

@@ -1,0 +1,227 @@
+package brokerfromscratch.lab.tasks;
+
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LabStart;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.NextStep;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.OwnBrokerProject;
+import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.Route;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.ProjectRecord;
+import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.project.TaskState;
+import brokerfromscratch.lab.rules.Verdict;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Leads a learner through labs 31 to 38 task by task. It stops at each step that has a task, and at the end of each lab, where
+ * {@code lab check} runs the stock clients. Where it goes next depends on the project, and only the checks on this computer's
+ * progress.
+ */
+public final class TaskRoute {
+    private final LearnerContext context;
+    private final Progress progress;
+    private final OwnBrokerProject shared;
+
+    private TaskRoute(LearnerContext context) {
+        this.context = context;
+        this.progress = context.progress();
+        this.shared = context.course().ownBroker();
+    }
+
+    /** Returns the route for a command about this lab; empty at another pace, or for a lab of the large broker. */
+    public static Optional<TaskRoute> through(CourseLab lab, LearnerContext context) {
+        return lab instanceof OwnBrokerLab && context.hasPace(Pace.TASKS) ? Optional.of(new TaskRoute(context))
+            : Optional.empty();
+    }
+
+    /** Returns the route for a command that names no lab; empty at another pace, or while the learner works elsewhere. */
+    public static Optional<TaskRoute> current(LearnerContext context) {
+        var progress = context.progress();
+        var isFromScratch = context.course().route(progress).filter(Route::isFromScratch).isPresent();
+        var lab = progress.current().filter(current -> !progress.lab(current).isFinished())
+            .orElseGet(() -> isFromScratch ? String.valueOf(Stop.BEGINNING.lab()) : context.course().recommended(progress));
+        return through(context.lab(lab), context);
+    }
+
+    /** Tells the learner what to do next, at any pace. */
+    public static NextStep nextStep(LearnerContext context) {
+        return new NextStep(context, lab -> through(lab, context).flatMap(TaskRoute::advice));
+    }
+
+    /** Makes the project's lab the current one, because Git may have brought the project from another computer. */
+    public static void followProject(LearnerContext context) {
+        var record = context.course().ownBroker().record();
+        var current = context.progress().current().map(context::lab);
+        if (record.step() != null && (current.isEmpty() || through(current.get(), context).isPresent())) {
+            var lab = context.course().ownBrokerLab(record.step().lab());
+            if (!current.equals(Optional.of(lab))) {
+                new LabStart(lab, context).begin();
+            }
+        }
+    }
+
+    // ---- where the learner is ----
+
+    public Stop here() {
+        return shared.read().position().step();
+    }
+
+    /** Returns the step of this lab that the project has reached; empty if the project is in another lab. */
+    public Optional<Integer> stepIn(String lab) {
+        return Optional.of(here()).filter(here -> String.valueOf(here.lab()).equals(lab) && here.step() > 0).map(Stop::step);
+    }
+
+    /** Returns the same step, unless the project has all the code of this lab. The later steps can't pass yet. */
+    public Optional<Integer> lastCheckableStep(CourseLab lab) {
+        return stepIn(lab.lab()).filter(step -> step < lab.file().steps().size());
+    }
+
+    /** Returns {@code 2 of 5 tasks}. Those that we filled in don't count as done. */
+    public String tally(CourseLab lab) {
+        var passed = Passed.of(context);
+        var tasks = shared.pieces().tasks().stream().filter(task -> String.valueOf(task.lab()).equals(lab.lab())).toList();
+        return "%d of %d tasks".formatted(tasks.stream().filter(task -> passed.project().state(task) == TaskState.READERS
+            && passed.project().given(task) != Given.ANSWER && passed.has(task)).count(), tasks.size());
+    }
+
+    public List<Piece> pending() {
+        return Passed.of(context).pending();
+    }
+
+    /** Returns true if {@link #goOn} would bring new code without waiting for a task. */
+    public boolean canGoOn() {
+        return shared.read().isIncomplete() || pending().isEmpty() && next().isPresent() && obstacle().isEmpty();
+    }
+
+    /** Returns the tasks that would get our answers on the way to a later lab. */
+    public List<Piece> skippedOnWayTo(OwnBrokerLab lab) {
+        var project = shared.read();
+        return project.tasks().stream().filter(task -> here().lab() < numberOf(lab) && task.lab() < numberOf(lab)
+            && !project.hasWorkIn(task) && project.state(task) != TaskState.OURS && progress.task(task).savedIn() == null)
+            .toList();
+    }
+
+    /** Returns the next thing to do; empty if the learner has finished the lab that the project is in. */
+    public Optional<String> advice() {
+        var pending = pending();
+        if (shared.read().isIncomplete()) {
+            return Optional.of("Your project lacks some of this step's code. Get it: " + LearnerContext.type("start"));
+        } else if (!pending.isEmpty()) {
+            var task = pending.get(0);
+            var step = task.lab() == here().lab() ? String.valueOf(task.step()) : Stop.of(task).toString();
+            return Optional.of("Your next task is %s, in step %s. Continue: %s. Stuck? %s".formatted(Verdict.titleOf(task), step,
+                LearnerContext.type("watch"), LearnerContext.type("hint")));
+        } else if (isAtEndOfLab() && progress.lab(String.valueOf(here().lab())).isFinished()) {
+            return Optional.empty();
+        }
+        return Optional.of(next().map(stop -> (hasTasks(stop) ? "Get your next task: " : "Get the rest of this lab's code: ")
+                + LearnerContext.type("start"))
+            .orElseGet(() -> "Now let Kafka's own clients test your broker: " + LearnerContext.type("check", here().lab())));
+    }
+
+    /** Returns the next stop. It is empty while a lab waits for its check, and after the last lab. */
+    private Optional<Stop> next() {
+        var here = here();
+        if (isAtEndOfLab() && !progress.lab(String.valueOf(here.lab())).isFinished()) {
+            return Optional.empty();
+        }
+        // An empty project begins in the lab that the learner has opened.
+        var opened = progress.current().map(context::lab).filter(lab -> lab instanceof OwnBrokerLab && shared.isEmpty());
+        return stopAfter(opened.map(lab -> new Stop(numberOf(lab), 0)).orElse(here));
+    }
+
+    public Stop firstStopOf(CourseLab lab) {
+        return stopAfter(new Stop(numberOf(lab), 0)).orElseThrow();
+    }
+
+    private Optional<Stop> stopAfter(Stop here) {
+        return shared.pieces().all().stream().map(Stop::of).filter(here::comesBefore)
+            .filter(stop -> hasTasks(stop) || isLastOfLab(stop)).findFirst();
+    }
+
+    private boolean isAtEndOfLab() {
+        return isLastOfLab(here());
+    }
+
+    private boolean isLastOfLab(Stop stop) {
+        return shared.pieces().of(stop.lab(), stop.step() + 1).isEmpty();
+    }
+
+    private boolean hasTasks(Stop stop) {
+        return shared.pieces().of(stop.lab(), stop.step()).stream().anyMatch(Piece::isTask);
+    }
+
+    // ---- lab start ----
+
+    /**
+     * Brings the next stop's code, if the learner's tasks have passed. Otherwise it says what is left to do. If a file lacks
+     * some of this step's code, it only adds that.
+     *
+     * @param withOurs go on in any case, with our answers for the tasks that don't pass
+     */
+    public void goOn(boolean withOurs) throws IOException {
+        obstacle().ifPresent(reason -> {
+            throw new LabException(reason);
+        });
+        var here = here();
+        var stays = !withOurs && shared.read().isIncomplete();
+        if (stays || withOurs || new TaskGate(context, here).letsPass() && next().isPresent()) {
+            new TaskStart(context, stays ? here : next().orElse(here), false, withOurs).run(LearnerContext.type("start"));
+            return;
+        }
+        if (!shared.read().position().isRecorded() || ProjectRecord.in(shared.sources()).isEmpty()) {
+            shared.save(Passed.of(context).asRecord().withPace(Pace.TASKS));
+            progress.started(String.valueOf(here.lab()));
+        }
+        if (pending().isEmpty()) {
+            context.terminal().say("%s", nextStep(context).asParagraph());
+        }
+        TaskStartText.sayIfOutdated(context);
+    }
+
+    /** Returns why only a command with a number may change this project. */
+    private Optional<String> obstacle() {
+        var first = stopAfter(Stop.BEGINNING).orElseThrow();
+        if (shared.read().hasOtherDesign()) {
+            return Optional.of(("your code has a design of its own, so it stays as it is. To keep working on it: %s%n"
+                + "To save a copy and begin task by task: %s").formatted(LearnerContext.type("--pace design"),
+                    OwnBrokerProject.restoring(first, true)));
+        }
+        if (shared.isEmpty() && shared.pieces().tasks().stream().anyMatch(task -> progress.task(task).green() != null)) {
+            return Optional.of(("your project is empty, but it has had tasks. If you stashed or moved it, bring it back.%n"
+                + "To begin again: %s").formatted(OwnBrokerProject.restoring(first, true)));
+        }
+        return Optional.empty();
+    }
+
+    /** Opens a lab that the learner has named. Only a step number takes the project back to an earlier lab. */
+    public void open(OwnBrokerLab lab, Integer stepOrNull, boolean withOurs) throws IOException {
+        var here = here();
+        var typed = LearnerContext.type("start", lab.lab());
+        if (stepOrNull != null) {
+            new TaskStart(context, new Stop(numberOf(lab), lab.file().step(stepOrNull).number()), true, withOurs)
+                .run(typed + " " + stepOrNull);
+        } else if (shared.isEmpty() || here.lab() < numberOf(lab) && !shared.read().hasOtherDesign()) {
+            new TaskStart(context, firstStopOf(lab), false, withOurs).run(typed);
+        } else if (here.lab() < numberOf(lab) || here.lab() == numberOf(lab) && advice().isPresent()) {
+            progress.started(String.valueOf(here.lab()));
+            goOn(withOurs);
+        } else {
+            context.terminal().say("Your project already has all the code for lab %s, so nothing has changed.", lab.lab());
+            context.terminal().say("To go back to one of its steps: %s STEP", typed);
+            context.terminal().say("%s", nextStep(context).asParagraph());
+        }
+    }
+
+    private static int numberOf(CourseLab lab) {
+        return Integer.parseInt(lab.lab());
+    }
+}

@@ -1,0 +1,181 @@
+package brokerfromscratch.lab.tasks;
+
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.OwnBrokerProject;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Move;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.Place;
+import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.project.TaskState;
+import brokerfromscratch.lab.rules.RulesRun;
+import brokerfromscratch.lab.rules.Verdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What {@code lab start} tells the learner about their project.
+ *
+ * @param before the project as it was. All line numbers of replaced code refer to it
+ */
+record TaskStartText(LearnerContext context, Passed before, Stop target, Predicate<Piece> isCurrent) {
+    private static final int SHOWN_CHARACTERS = 90;
+
+    String refusal(Move move, String command) {
+        var lines = new ArrayList<>(List.of("nothing has changed, because your code and ours for step %s can't be combined:"
+            .formatted(target)));
+        move.overlaps().stream().distinct().forEach(place -> lines.add(shown(place)
+            + (before.project().syntaxErrors().containsValue(place) ? "    <- a syntax error" : "")));
+        move.causedError().ifPresent(error -> {
+            lines.add("  %s wouldn't compile at: %s".formatted(StarterFiles.simple(error.place().path()), error.place().text()));
+            error.message().lines().forEach(line -> lines.add("    " + line));
+        });
+        lines.add("Change your code there, or take ours where the two collide. That lists each line it replaces:");
+        lines.add("  " + command);
+        return String.join(System.lineSeparator(), lines);
+    }
+
+    void sayWhatHappened(Move move, List<Piece> returned, Optional<Path> copy, boolean hasRestored) {
+        var project = before.project();
+        copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
+        if (project.position().isRecorded() && !project.position().behind().isEmpty()) {
+            say("These files were from an earlier step, and now have what they lacked: %s", names(project.position().behind()));
+        }
+        say(hasRestored ? "The given code is restored, up to the end of this step."
+            : "Your project has the code up to the end of this step.");
+        sayTasks(move, returned);
+        move.renamings().forEach(each -> say("Your %s in %s was renamed to %s, so that our code fits.", each.from(),
+            StarterFiles.simple(each.path()), each.to()));
+        var lost = move.lost();
+        if (!lost.isEmpty()) {
+            say("These lines of yours were replaced. The copy still has them:");
+            lost.forEach(place -> say("%s", shown(place)));
+        }
+        move.error().ifPresent(error -> {
+            say("Your project still doesn't compile: %s: %s", error.place().fileAndLine(), error.message().split("\\R")[0]);
+            say("To take our code where needed: %s --ours", OwnBrokerProject.restoring(target, context.hasPace(Pace.TASKS)));
+        });
+        sayIfOutdated(context);
+    }
+
+    static void sayIfOutdated(LearnerContext context) {
+        var project = context.course().ownBroker().read();
+        if (!project.outdated().isEmpty()) {
+            context.terminal().say("%s", Paragraph.indented("", ("This release has changed our code in %s. You can go on with "
+                + "the old code. To restore all given code and keep your answers:").formatted(names(project.outdated()))));
+            context.terminal().say("  %s", OwnBrokerProject.restoring(project.position().step(), context.hasPace(Pace.TASKS)));
+        }
+    }
+
+    /** Task by task, the earlier tasks about which there is nothing new to say are only counted. */
+    private void sayTasks(Move move, List<Piece> returned) {
+        var project = before.project();
+        var now = Passed.of(context);
+        var quiet = project.tasks().stream().filter(task -> context.hasPace(Pace.TASKS) && target.includes(task)
+            && !isCurrent.test(task) && move.keeps(task) && !now.pending().contains(task)).toList();
+        var yours = quiet.stream().filter(task -> project.given(task) != Given.ANSWER && project.hasWorkIn(task)).count();
+        if (!quiet.isEmpty()) {
+            say("  kept    %s", Stream.of("your answers: " + yours, "ours: " + (quiet.size() - yours))
+                .filter(part -> !part.endsWith(" 0")).collect(Collectors.joining(", ")));
+        }
+        for (var task : project.tasks().stream().filter(each -> !quiet.contains(each)).toList()) {
+            var title = Verdict.titleOf(task);
+            var state = now.project().state(task);
+            if (returned.contains(task) || move.keeps(task) && project.hasWorkIn(task)) {
+                say("  %-7s %s%s", state == TaskState.OPEN ? "begun" : "yours", title, state == TaskState.OPEN
+                    ? ", which still throws \"Your turn\"" : now.has(task) ? "" : ", which hasn't passed yet");
+            } else if (!target.includes(task) && project.hasWorkIn(task)) {
+                say("  saved   %s: it comes back with step %s", title, Stop.of(task));
+            } else if (target.includes(task) && state != TaskState.ABSENT) {
+                var remark = remarkOnReplaced(task);
+                if (!isCurrent.test(task) || !remark.isEmpty()) {
+                    say("  %-7s %s%s", state == TaskState.OPEN ? "stub" : "ours", title, remark);
+                }
+            }
+        }
+    }
+
+    private String remarkOnReplaced(Piece task) {
+        if (before.project().hasWorkIn(task)) {
+            return ", which has replaced yours at %s:%d%s".formatted(task.file(), before.project().lineOf(task),
+                before.hadOnce(task) && !before.has(task) ? ". That was edited since it passed, and now fails" : "");
+        }
+        return Optional.ofNullable(context.progress().task(task).savedIn())
+            .map(copy -> "; yours stays in " + context.repository().show(lab().aside().resolve(copy))).orElse("");
+    }
+
+    private static String shown(Place place) {
+        var text = place.text();
+        return "  " + place.fileAndLine() + "  "
+            + (text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text);
+    }
+
+    private static String names(List<String> paths) {
+        return paths.stream().map(StarterFiles::simple).collect(Collectors.joining(", "));
+    }
+
+    void sayWhatToWrite() {
+        var lab = lab();
+        var project = lab.shared().read();
+        var tasks = project.tasks().stream().filter(task -> Stop.of(task).equals(target))
+            .filter(task -> isCurrent.test(task) || project.state(task) == TaskState.OPEN).toList();
+        var step = lab.file().step(Math.max(1, target.step()));
+        var isAtTaskPace = context.hasPace(Pace.TASKS);
+        say("%nLab %s, step %d: %s%s", lab.lab(), step.number(), step.title(),
+            isAtTaskPace && !tasks.isEmpty() ? " (" + step.taskMinutes() + " minutes)" : "");
+        if (isAtTaskPace) {
+            say("  read    %s, %s", LearnerContext.type("book", lab.lab()), whereToRead(tasks));
+        }
+        for (var task : tasks) {
+            var source = project.files().get(task.path());
+            var stub = source.indexOf(Task.YOUR_TURN + task.task().method() + '"');
+            say("  write   %s (piece %d in the chapter)", Verdict.titleOf(task), task.number());
+            say("  open    %s:%d", context.repository().show(lab.sourceRoot().resolve(task.path())),
+                stub < 0 ? project.lineOf(task) : source.substring(0, stub).lines().count());
+        }
+        var quickTests = LearnerContext.type("check", lab.lab(), step.number(), RulesRun.OPTION);
+        if (isAtTaskPace) {
+            sayHowToGoOn(tasks, quickTests);
+            return;
+        }
+        say("%s", tasks.isEmpty() ? "  This step has no task." : "  test    " + quickTests);
+        say("  then    %s", LearnerContext.type("check", lab.lab(), step.number()));
+        say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));
+    }
+
+    /** The reading includes the steps without a task that were passed over. */
+    private String whereToRead(List<Piece> open) {
+        return before.project().tasks().stream().filter(task -> task.lab() == target.lab() && target.includes(task))
+            .filter(task -> !open.contains(task)).map(Piece::step).reduce(Math::max)
+            .map(last -> last < target.step() ? "from step " + (last + 1) : "to its end").orElse("from the beginning");
+    }
+
+    private void sayHowToGoOn(List<Piece> tasks, String quickTests) {
+        if (tasks.contains(before.project().tasks().get(0))) {
+            say("  IDE     open the labs folder as your project, not the one above it");
+        }
+        if (!tasks.isEmpty()) {
+            say("  test    %s, or %s whenever you save", quickTests, LearnerContext.type("watch"));
+        }
+        say("  then    %s", target.step() < lab().file().steps().size() ? LearnerContext.type("start")
+            : LearnerContext.type("check", target.lab()) + ", where Kafka's own clients test your broker");
+    }
+
+    private OwnBrokerLab lab() {
+        return context.course().ownBrokerLab(target.lab());
+    }
+
+    private void say(String format, Object... values) {
+        context.terminal().say(format, values);
+    }
+}
