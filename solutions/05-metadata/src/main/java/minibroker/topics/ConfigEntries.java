@@ -12,14 +12,30 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 
-/** Lists the settings of one resource for the responses to DescribeConfigs and CreateTopics. */
+/**
+ * Lists the settings of one resource for the responses to DescribeConfigs and CreateTopics.
+ *
+ * <p>DescribeConfigs shows the effective value of a topic, group or broker in its {@linkplain ConfigValue#normalized usual form}.
+ * The other values stay as they were typed, and so do all in the response to CreateTopics. Kafka: {@code ConfigHelper} and
+ * {@code KafkaConfigSchema}.
+ */
 final class ConfigEntries {
     private final Configuration configuration;
+    private final boolean normalizesTopics;
     private final LastResult<Map<String, DescribeConfigsResourceResult>> inherited = new LastResult<>();       // by name
 
     /** All topics that this object lists share the entries of their inherited settings, so a change of one affects all. */
-    ConfigEntries(Configuration configuration) {
+    private ConfigEntries(Configuration configuration, boolean normalizesTopics) {
         this.configuration = configuration;
+        this.normalizesTopics = normalizesTopics;
+    }
+
+    static ConfigEntries forDescribeConfigs(Configuration configuration) {
+        return new ConfigEntries(configuration, true);
+    }
+
+    static ConfigEntries forCreateTopics(Configuration configuration) {
+        return new ConfigEntries(configuration, false);
     }
 
     /** Lists the settings of a topic; an internal one only if it was set. */
@@ -38,7 +54,8 @@ final class ConfigEntries {
     }
 
     private DescribeConfigsResourceResult topicEntry(MetadataImage image, Setting<?> setting, String topic) {
-        var entry = entry(setting, configuration.values(image, setting, ResourceKind.TOPIC, topic), false);
+        var values = configuration.values(image, setting, ResourceKind.TOPIC, topic);
+        var entry = normalizesTopics ? normalizedEntry(setting, values, false) : entry(setting, values, false);
         if (setting.brokerName() == null) {                     // then Kafka omits the default
             entry.synonyms().removeIf(synonym -> synonym.source() == Origin.DEFAULT.source());
         }
@@ -49,7 +66,8 @@ final class ConfigEntries {
     static List<DescribeConfigsResourceResult> ofGroup(Configuration configuration, MetadataImage image, String groupId) {
         var own = image.configOf(ResourceKind.GROUP, groupId);
         return configuration.groupSettings().stream().filter(setting -> !setting.internal() || own.containsKey(setting.name()))
-                .map(setting -> entry(setting, configuration.values(image, setting, ResourceKind.GROUP, groupId), false))
+                .map(setting -> normalizedEntry(setting, configuration.values(image, setting, ResourceKind.GROUP, groupId),
+                        false))
                 .toList();
     }
 
@@ -58,7 +76,7 @@ final class ConfigEntries {
         return configuration.brokerSettings().stream()
                 .filter(setting -> !setting.internal() || configuration.isDynamic(setting.name())
                         && configuration.brokerValues(image, setting).size() > 1)
-                .map(setting -> entry(setting, configuration.brokerValues(image, setting),
+                .map(setting -> normalizedEntry(setting, configuration.brokerValues(image, setting),
                         !configuration.isDynamic(setting.name())))
                 .toList();
     }
@@ -70,6 +88,12 @@ final class ConfigEntries {
                 .map(setting -> entry(setting, configuration.brokerValues(image, setting).stream()
                         .filter(value -> value.origin() == Origin.ALL_BROKERS).toList(), false))
                 .toList();
+    }
+
+    private static DescribeConfigsResourceResult normalizedEntry(Setting<?> setting, List<ConfigValue> values, boolean readOnly) {
+        var shown = new ArrayList<>(values);
+        shown.set(0, values.get(0).normalized(setting));
+        return entry(setting, shown, readOnly);
     }
 
     private static DescribeConfigsResourceResult entry(Setting<?> setting, List<ConfigValue> values, boolean readOnly) {

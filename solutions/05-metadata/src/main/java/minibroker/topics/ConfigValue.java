@@ -1,5 +1,11 @@
 package minibroker.topics;
 
+import java.util.List;
+import java.util.Map;
+import minibroker.runtime.Setting;
+import minibroker.runtime.Settings;
+import org.apache.kafka.common.config.ConfigDef;
+
 /**
  * A value of a setting, and where it was set.
  *
@@ -21,5 +27,18 @@ record ConfigValue(String name, String text, String effective, Origin origin) {
         byte source() {
             return (byte) (this == GROUP ? 8 : ordinal());
         }
+    }
+
+    /**
+     * Returns this value as it is written after parsing: {@code true} for {@code True}, {@code 0.5} for {@code .50}, and a list
+     * without blanks or repetitions. As in Kafka, only a topic's or group's own value changes its {@code text}, too.
+     */
+    ConfigValue normalized(Setting<?> setting) {
+        if (origin == Origin.DEFAULT) {
+            return this;
+        }
+        var parsed = Settings.of(List.of(setting), Map.of(setting.name(), effective)).get(setting);
+        var usual = ConfigDef.convertToString(parsed, setting.type());
+        return new ConfigValue(name, origin == Origin.TOPIC || origin == Origin.GROUP ? usual : text, usual, origin);
     }
 }

@@ -39,7 +39,7 @@ public final class CreateTopicsHandler implements ApiHandler {
     public CreateTopicsHandler(EventLoop loop, ClusterMetadata metadata, Configuration configuration, TopicCreation creation) {
         this.loop = loop;
         this.metadata = metadata;
-        this.entries = new ConfigEntries(configuration);
+        this.entries = ConfigEntries.forCreateTopics(configuration);
         this.creation = creation;
     }
 

@@ -40,7 +40,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
             reply.reply(body.getErrorResponse(0, Errors.INVALID_REQUEST.exception("Unexpected resource type.")));
             return;
         }
-        var known = new ConfigEntries(configuration);
+        var known = ConfigEntries.forDescribeConfigs(configuration);
         reply.reply(new DescribeConfigsResponse(new DescribeConfigsResponseData().setResults(
                 request.resources().stream().map(resource -> describe(context, request, resource, known)).toList())));
     }

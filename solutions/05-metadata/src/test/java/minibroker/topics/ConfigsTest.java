@@ -64,6 +64,39 @@ class ConfigsTest {
         assertThat(describe(Type.TOPIC, "readings", "remote.storage.enable").configs().get(0).synonyms()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cleanup.policy                 | ' compact , delete' | compact,delete
+            cleanup.policy                 | 'delete, delete'    | delete
+            unclean.leader.election.enable | True                | true
+            retention.ms                   | ' +0100'            | 100
+            segment.bytes                  | 02000000            | 2000000
+            min.cleanable.dirty.ratio      | .50                 | 0.5
+            compression.type               | ' gzip '            | gzip
+            """)
+    @DisplayName("a topic's value of any type is shown in its usual form, as in Kafka 4.4.0")
+    void usualForm(String key, String typed, String shown) {
+        alter(Type.TOPIC, "readings", OpType.SET, key, typed);
+
+        var entry = describe(Type.TOPIC, "readings", key).configs().get(0);
+
+        assertThat(entry.value()).isEqualTo(shown);
+        assertThat(entry.synonyms().get(0).value()).isEqualTo(shown);
+    }
+
+    @Test
+    @DisplayName("a broker's value is shown in its usual form where it takes effect, and as typed where it was set")
+    void usualFormOfBrokers() {
+        alter(Type.BROKER, "", OpType.SET, "log.retention.ms", "+0800");
+
+        var ofBroker = describe(Type.BROKER, "1", "log.retention.ms").configs().get(0);
+
+        assertThat(retentionMs()).isEqualTo("800");
+        assertThat(ofBroker.value()).isEqualTo("800");
+        assertThat(ofBroker.synonyms().get(0).value()).isEqualTo("+0800");
+        assertThat(describe(Type.BROKER, "", "log.retention.ms").configs().get(0).value()).isEqualTo("+0800");
+    }
+
     @Test
     @DisplayName("settings are parsed again only after a change that concerns them")
     void parsedOnce() {

@@ -238,6 +238,15 @@ class CreateTopicsTest {
     }
 
     @Test
+    @DisplayName("lists a setting as it was typed, as Kafka does in this response")
+    void listsSettingsAsTyped() {
+        var result = create(withConfig(topic("readings", 1, 1), "unclean.leader.election.enable", "True"));
+
+        assertThat(result.configs()).filteredOn(config -> config.name().equals("unclean.leader.election.enable"))
+                .extracting("value").containsExactly("True");
+    }
+
+    @Test
     @DisplayName("refuses a topic that is named twice, and creates the others")
     void duplicates() {
         request.topics().mustAdd(topic("twice", 1, 1));
