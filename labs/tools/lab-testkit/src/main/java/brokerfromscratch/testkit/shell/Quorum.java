@@ -51,18 +51,32 @@ final class Quorum {
             .forEach(other -> notes.add("nothing passes between brokers " + one + " and " + other)));
         ClusterView.healthy().stream().filter(id -> views.stream().noneMatch(view -> view.node() == id))
             .forEach(id -> notes.add("broker " + id + " runs, but doesn't answer yet"));
+        var leader = leaderIn(views);
         if (ShellCommands.cluster().brokerIds().size() == 1) {
             notes.add("a single broker leads without an election");
-        } else if (!ClusterView.hasMajority()) {
-            notes.add("without a majority, nothing is committed and no leader can be elected");
-        } else if (leaderIn(views).isEmpty()) {
-            notes.add("no running node leads at this moment; leader() waits for the election");
+        } else {
+            notes.addAll(notesOnElection(views, leader, ClusterView.hasMajority()));
         }
-        if (!OwnBroker.isInUse() && leaderIn(views).isPresent()) {
-            notes.add("this leader is the controller, and its term is called an epoch; see log(\"__cluster_metadata\")");
+        if (!OwnBroker.isInUse() && leader.isPresent()) {
+            notes.add("broker %d is the controller, and its term is called an epoch; see log(\"__cluster_metadata\")"
+                .formatted(leader.get().node()));
         }
         return new Rows<>("quorum", views.stream().map(view -> new QuorumRow(view.node(), view.leader(), view.term())).toList(),
             notes);
+    }
+
+    /** Explains a table in which the real leader is missing, or in which a cut-off, paused or deposed node names itself. */
+    static List<String> notesOnElection(List<View> views, Optional<View> leader, boolean hasMajority) {
+        var former = views.stream().filter(view -> view.leader() == view.node() && !leader.equals(Optional.of(view))).toList();
+        var notes = new ArrayList<String>();
+        former.forEach(view -> notes.add("broker " + view.node() + " still reports that it leads, but it can't commit anything"));
+        if (!hasMajority) {
+            notes.add("without a majority, nothing is committed and no leader can be elected");
+        } else if (leader.isEmpty()) {
+            notes.add((former.isEmpty() ? "no running node leads at this moment" : "the others have no new leader yet")
+                + "; leader() waits for the election");
+        }
+        return notes;
     }
 
     /** Returns the view of the node that leads now. A deposed leader may not know it yet, so the highest term counts. */
