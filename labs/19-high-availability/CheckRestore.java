@@ -21,7 +21,18 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Compares a restored topic with its backup. It only reads, and joins no group.
+ * Compares a topic in two clusters, such as a mirror's copy and a topic restored from it. It only reads, and joins no group.
+ *
+ * <p><b>PASSED doesn't mean that a restore is complete or safe.</b> It means that both clusters have the same records now. It
+ * doesn't cover:
+ *
+ * <ul>
+ *   <li>the groups' offsets. A mirror doesn't follow a group that was set back, so that group can skip records;
+ *   <li>records that the backup's retention has deleted, by time or because uncompressed records fill {@code retention.bytes};
+ *   <li>records that never reached the backup, for example because one large record stopped the copying.
+ * </ul>
+ *
+ * So never delete a copy because of this check. The book has no steps for restoring from a mirror; book/runbooks.adoc says why.
  *
  * <pre>kafka-run-class.sh CheckRestore.java TOPIC PARTITIONS BACKUP LIVE</pre>
  *
@@ -50,6 +61,7 @@ public final class CheckRestore {
         if (!problems.isEmpty()) {
             System.exit(1);
         }
+        System.out.println("Not checked: the groups' offsets, and records that the backup has lost or never received.");
         System.out.println("PASSED");
     }
 

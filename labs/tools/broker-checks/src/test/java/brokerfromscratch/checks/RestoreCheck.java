@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the source file as the runbook does. East has the backup, and west the restored topic. */
+/** Runs the source file as its usage line says. East has the backup, and west the restored topic. */
 @Tag("long")
-@DisplayName("The runbook's CheckRestore.java")
+@DisplayName("CheckRestore.java")
 class RestoreCheck {
     private static final long TIMESTAMP = System.currentTimeMillis();
     private static TwoSites sites;
@@ -41,14 +41,14 @@ class RestoreCheck {
     }
 
     @Test
-    @DisplayName("passes equal copies, with an empty partition and with null keys in two others")
+    @DisplayName("passes equal copies, with an empty partition and with null keys in two others, and says what it hasn't checked")
     void equalCopies() throws Exception {
         fill(backup, "equal", 3, "0 a 1", "0 null 2", "1 null null");
         fill(live, "equal", 3, "0 a 1", "0 null 2", "1 null null");
 
         var result = check("equal", 3, backup, live);
 
-        assertThat(result.output()).contains("partition 0: backup 2 records", "PASSED");
+        assertThat(result.output()).contains("partition 0: backup 2 records", "Not checked: the groups' offsets", "PASSED");
         assertThat(result.exitCode()).isZero();
     }
 
