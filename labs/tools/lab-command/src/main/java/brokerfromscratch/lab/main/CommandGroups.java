@@ -10,26 +10,26 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine;
 
 /**
- * Lists the commands. {@code lab --help} has the ten that a first evening needs. With {@code --all}, it has all of them by
- * purpose, and those without a group come last.
+ * Lists the commands. {@code lab --help} has those of a first evening, beginning with the recommended route. With
+ * {@code --all}, it has all of them by purpose, and those without a group come last.
  */
 final class CommandGroups implements IHelpSectionRenderer {
     private static final Map<String, List<String>> GROUPS = groups();
-    private static final String FIRST_TEN = """
+    private static final String FIRST_EVENING = """
 
-        Before the first lab:
-          demo       Kills a broker under load and shows that nothing is lost.
-          doctor     Checks that this computer has what the labs need.
+        We recommend that you build the small broker, task by task:
+          start --tasks   Begins the route and gives you the first task.
+          watch           Tests your task whenever you save.
+          hint            Helps when you're stuck.
+          check           Checks your step or lab, and shows a Kafka client using it.
+          start           Goes on to the next task.
+          book            Shows the book in your browser.
 
-        A typical evening, with lab 02 as the example:
-          start      Opens the lab and shows which file to edit: ./lab start 02
-          book       Shows its chapter in your browser.
-          break      Runs the failure that opens the chapter.
-          watch      Checks your code whenever you save.
-          check      Checks it once.
-          hint       Gives you a hint, and a bigger one each time you ask.
-          solution   Shows our code for a step.
-          moment     Lets an unmodified Kafka client use your code.
+        In a lab of the large broker, you complete one layer. The same commands work:
+          start 02        Opens lab 02 and shows which file to edit.
+          break           Runs the failure that opens its chapter.
+          moment          Lets a Kafka client use your code after any green step.
+        ./lab demo kills a broker under load. ./lab doctor checks this computer.
         ./lab --help --all lists the other commands.
         """;
 
@@ -54,7 +54,7 @@ final class CommandGroups implements IHelpSectionRenderer {
     @Override
     public String render(Help help) {
         if (!Boolean.TRUE.equals(help.commandSpec().findOption("--all").getValue())) {
-            return FIRST_TEN.replace("\n", System.lineSeparator());
+            return FIRST_EVENING.replace("\n", System.lineSeparator());
         }
         var text = new StringBuilder();
         var others = new TreeSet<>(help.subcommands().keySet());

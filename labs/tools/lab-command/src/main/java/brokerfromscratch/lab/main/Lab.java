@@ -54,7 +54,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code lab} command. The scripts {@code lab} and {@code lab.cmd} build its jar if necessary, and start it. */
 @Command(name = "lab", synopsisSubcommandLabel = "COMMAND",
-    description = {"Broker from Scratch: you build a broker for Kafka's clients, layer by layer.",
+    description = {"Broker from Scratch: you build a broker for Kafka's clients.",
         "Without a COMMAND, it shows your progress and the next step."},
     footer = "./lab COMMAND --help explains a command.",
     subcommands = {

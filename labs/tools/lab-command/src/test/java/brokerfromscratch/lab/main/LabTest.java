@@ -52,12 +52,14 @@ class LabTest {
     }
 
     @Test
-    @DisplayName("shows a beginner ten of its commands on one screen, and says where the others are")
+    @DisplayName("shows a beginner the recommended route first, on one screen, and says where the other commands are")
     void shortHelp() {
         assertThat(Lab.execute("--help")).isZero();
 
-        assertThat(text(out).lines().filter(line -> line.matches("  [a-z].*")).map(line -> line.strip().split(" ")[0]))
-            .hasSize(10).isSubsetOf(Lab.commandLine().getSubcommands().keySet());
+        var commands = text(out).lines().filter(line -> line.matches("  [a-z].*"))
+            .map(line -> line.strip().split("  ")[0]).toList();
+        assertThat(commands).startsWith("start --tasks", "watch", "hint", "check", "start").contains("start 02")
+            .map(command -> command.split(" ")[0]).isSubsetOf(Lab.commandLine().getSubcommands().keySet());
         assertThat(text(out)).contains("lab --help --all");
         assertThat(text(out).lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
