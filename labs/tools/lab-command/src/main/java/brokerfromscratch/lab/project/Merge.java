@@ -26,22 +26,24 @@ final class Merge {
     private final ReaderProject project;
     private final Map<Part, Boolean> isWritten = new HashMap<>();           // by the method of a task in the new program
     private final Set<String> neededNames = new HashSet<>();
+    private final Set<String> restored;
     private final Map<String, String> files;
     private final List<Place> overlaps = new ArrayList<>();
 
     /**
      * @param stubs    the tasks that get a stub if their method is added or written. The others get the new program's
      * @param written  the tasks whose method is replaced
-     * @param restored the paths of the files in which all given code is restored
+     * @param restored where all given code is restored: paths of files, or a path followed by the signature of a member
      */
     Merge(ReaderProject project, Map<String, String> program, Collection<Piece> stubs, Collection<Piece> written,
             Set<String> restored) {
         this.project = project;
+        this.restored = restored;
         files = new TreeMap<>(project.files());
         var touched = new TreeMap<>(program);
         project.given().forEach((path, file) -> {
-            if (!restored.contains(path) && written.stream().noneMatch(task -> task.path().equals(path))
-                    && project.unreadable(path).isEmpty()) {
+            if (restored.stream().noneMatch(place -> place.startsWith(path)) && project.unreadable(path).isEmpty()
+                    && written.stream().noneMatch(task -> task.path().equals(path))) {
                 touched.remove(path, file.source());
             }
         });
@@ -137,12 +139,13 @@ final class Merge {
         }
 
         private void mergeMember(Part mine, Part old, Part ours) {
+            var isRestored = restores || restored.contains(path + ours.signature());
             if (isWritten.getOrDefault(ours, false)) {
                 edit.replace(mine.start(), mine.end(), ownComments(mine.statements().subList(0, 1), ours.text()), ours.text());
-            } else if (!isWritten.containsKey(ours) && (restores || !old.text().equals(ours.text()))) {
+            } else if (!isWritten.containsKey(ours) && (isRestored || !old.text().equals(ours.text()))) {
                 var merge = new MemberMerge(mine.statements(), old.statements(), ours.statements(), this::isStale);
                 merge.overlap().ifPresent(statement -> overlaps.add(Place.of(path, mine.source(), statement.firstCode())));
-                apply(mine.statements(), restores || merge.overlap().isPresent() ? restore(mine, old, ours) : merge);
+                apply(mine.statements(), isRestored || merge.overlap().isPresent() ? restore(mine, old, ours) : merge);
             }
             mergeChildren(mine, old, ours);
         }

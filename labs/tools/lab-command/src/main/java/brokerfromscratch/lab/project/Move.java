@@ -91,18 +91,19 @@ public final class Move {
     /** Gives up the least that might remove an error. Returns false if nothing is left. */
     private boolean retreatFrom(Place place) {
         var path = place.path();
-        var offset = files.get(path).lines().limit(place.line() - 1L).mapToInt(line -> line.length() + 1).sum()
-            + files.get(path).lines().skip(place.line() - 1L).findFirst().orElse("").indexOf(place.text());
-        var around = PartScanner.partsIn(Map.of(path, files.get(path))).get(path).children().stream()
-            .flatMap(type -> Stream.concat(Stream.of(type), type.children().stream())).filter(part -> part.contains(offset))
-            .map(Part::signature).toList();
+        var text = files.get(path);
+        var lineStart = text.lines().limit(Math.max(0, place.line() - 1)).mapToInt(line -> line.length() + 1).sum();
+        var around = PartScanner.partsIn(Map.of(path, text)).get(path).children().stream()
+            .flatMap(type -> Stream.concat(Stream.of(type), type.children().stream()))
+            .filter(part -> part.contains(text.indexOf(place.text(), lineStart))).map(Part::signature).toList();
         var answer = project.tasks().stream().filter(task -> plan.mayReplace() && task.path().equals(path)
             && !written.contains(task) && project.method(task).filter(method -> around.contains(method.signature())).isPresent())
             .findFirst();
         var own = project.own().stream().filter(each -> each.path().equals(path) && around.contains(each.part().signature()))
             .findFirst();
         return answer.filter(plan.unproven()::contains).map(written::add).orElse(false) || own.map(this::drop).orElse(false)
-            || restored.add(path) || restored.addAll(program.keySet()) || answer.map(written::add).orElse(false)
+            || around.size() > 1 && restored.add(path + around.get(1)) || restored.add(path) || restored.addAll(program.keySet())
+            || answer.map(written::add).orElse(false)
             || plan.mayReplace() && (beginAfresh(Set.of(path)) || beginAfresh(project.files().keySet()));
     }
 

@@ -58,13 +58,13 @@ public final class TaskRoute {
 
     /** Makes the project's lab the current one, because Git may have brought the project from another computer. */
     public static void followProject(LearnerContext context) {
-        var record = context.course().ownBroker().record();
-        var current = context.progress().current().map(context::lab);
-        if (record.step() != null && (current.isEmpty() || through(current.get(), context).isPresent())) {
-            var lab = context.course().ownBrokerLab(record.step().lab());
-            if (!current.equals(Optional.of(lab))) {
-                new LabStart(lab, context).begin();
-            }
+        var shared = context.course().ownBroker();
+        var record = shared.record();
+        var current = context.progress().current();
+        var isElsewhere = current.map(lab -> lab.matches("3[1-8]") && record.pace() == Pace.TASKS && record.step() != null
+            && !lab.equals(String.valueOf(record.step().lab()))).orElse(true);
+        if (isElsewhere && ProjectRecord.in(shared.sources()).isPresent()) {
+            new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }
     }
 

@@ -127,6 +127,21 @@ class MoveTest {
     }
 
     @Test
+    @DisplayName("names the error if our new line needs a variable that was renamed, and then restores only that method")
+    void renamedParameter() {
+        begin(33, 2);
+        edit(PARTITION, "var batch = onlyBatchOf(records);\n        return storeBatch(batch,",
+            "var only = onlyBatchOf(records);\n        return storeBatch(only,");
+        edit(PARTITION, "batch.ensureValid();", "System.gc();\nbatch.ensureValid();");
+
+        var move = move(new Stop(33, 3), false, false);
+
+        assertThat(move.causedError().orElseThrow().message()).contains("batch");
+        assertThat(move.lost()).hasSize(2).allMatch(place -> place.text().contains("only"));
+        assertThat(move.files().get(PARTITION)).contains("System.gc();");
+    }
+
+    @Test
     @DisplayName("names a renamed field that the next step needs, and never has two of it")
     void renamedField() {
         begin(32, 1);
@@ -219,7 +234,7 @@ class MoveTest {
         var move = move(new Stop(32, 1), false, true);
 
         assertThat(move.files().get(TOPICS)).contains("// mine").doesNotContain("broken");
-        assertThat(move.lost()).extracting(Place::text).containsExactly("void broken() {");
+        assertThat(move.lost()).extracting(Place::text).containsExactly("void broken() {", "if (true) {");
     }
 
     @Test
