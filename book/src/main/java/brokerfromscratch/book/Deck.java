@@ -17,7 +17,7 @@ record Deck(Path root, Path file, String text) {
     /** Has the slides that belong to workshops, and to no chapter. */
     private static final Path WORKSHOPS = Path.of("slides", "workshops");
 
-    private static final Pattern NEXT_SLIDE = Pattern.compile("(?<=\\n\\n)(?=(?:\\[.*]\\n)?== |step::)");
+    private static final Pattern NEXT_SLIDE = Pattern.compile("(?<=\\n\\n)(?=(?:\\[.*]\\n)?== |step::|task::)");
     private static final Pattern ID = Pattern.compile("\\A\\[[^#\\n]*#([\\w-]+)");
 
     /**
@@ -25,7 +25,11 @@ record Deck(Path root, Path file, String text) {
      * @param minutes that the presenter needs
      * @param work    the minutes for which the room then works, in a workshop
      */
-    record Slide(Deck deck, int index, String id, int minutes, int work) {}
+    record Slide(Deck deck, int index, String id, int minutes, int work) {
+        String source() {
+            return sourcesOfSlides(deck.text).get(index);
+        }
+    }
 
     static Deck read(Path root, Path file) throws IOException {
         return new Deck(root, file, Files.readString(root.resolve(file)).replace("\r\n", "\n"));
@@ -88,15 +92,23 @@ record Deck(Path root, Path file, String text) {
             .findFirst();
     }
 
+    static List<String> sourcesOfSlides(String text) {
+        return List.of(NEXT_SLIDE.split(text));
+    }
+
     List<Slide> slides() throws IOException {
         var steps = new StepSlides(root, name()).in(text).iterator();
+        var tasks = new TaskSlides(root, name()).in(text).iterator();
         var slides = new ArrayList<Slide>();
-        for (var source : NEXT_SLIDE.split(text)) {
+        for (var source : sourcesOfSlides(text)) {
             var index = slides.size();
             var minutes = Timing.minutesOfSlides(source).stream().mapToInt(Integer::intValue).sum();
             if (source.startsWith("step::")) {
                 var step = steps.next();
                 slides.add(new Slide(this, index, step.id(), minutes, step.minutes()));
+            } else if (source.startsWith("task::")) {
+                var task = tasks.next();
+                slides.add(new Slide(this, index, task.id(), minutes, task.minutes()));
             } else {
                 var named = ID.matcher(source);
                 var id = index == 0 ? "title" : named.find() ? named.group(1) : "slide-" + (index + 1);

@@ -125,6 +125,10 @@ final class Decks {
         new Timing(deck.file(), deck.text()).check(problems);
         Solutions.check(Sources.slashes(deck.file()), deck.text(), steps.files(), problems);
         var work = target.resolve("includes");
-        return AnswerNotes.includedIn(steps.includedIn(deck.text(), work, problems), root, work);
+        var text = AnswerNotes.includedIn(steps.includedIn(deck.text(), work, problems), root, work);
+        if (deck.isOfSmallBroker()) {
+            text = new TaskSlides(root, deck.name()).includedIn(text, work, problems);
+        }
+        return deck.isOfChapter() ? ChapterDiagrams.includedIn(text, LabSteps.chapter(root, deck.name()), work) : text;
     }
 }

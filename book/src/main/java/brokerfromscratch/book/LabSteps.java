@@ -1,7 +1,11 @@
 package brokerfromscratch.book;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.yaml.snakeyaml.Yaml;
 
 /** Finds where the steps of a lab are described. */
 final class LabSteps {
@@ -14,5 +18,16 @@ final class LabSteps {
     static Path yaml(Path root, String folder) {
         var shared = root.resolve(OWN_BROKER).resolve("steps").resolve(folder + ".yaml");
         return Files.exists(shared) ? shared : root.resolve("labs").resolve(folder).resolve("lab.yaml");
+    }
+
+    /** Returns the steps in that file, or none. */
+    static List<Map<?, ?>> of(Path root, String folder) throws IOException {
+        var yaml = yaml(root, folder);
+        Map<?, ?> lab = Files.exists(yaml) ? new Yaml().load(Files.readString(yaml)) : Map.of("steps", List.of());
+        return ((List<?>) lab.get("steps")).stream().<Map<?, ?>>map(step -> (Map<?, ?>) step).toList();
+    }
+
+    static String chapter(Path root, String folder) throws IOException {
+        return Files.readString(root.resolve("book/chapters/" + folder + ".adoc")).replace("\r\n", "\n");
     }
 }

@@ -1,6 +1,8 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,31 +13,32 @@ import org.asciidoctor.ast.StructuralNode;
 
 /**
  * The macros {@code piece::accept[]}, for one change to the small broker, and {@code answer::original[]}, for our answer to a
- * task. Outside of their chapter, they need {@code [lab=31]}.
+ * task. Outside of their chapter, they need {@code [lab=31]}. A slide can add {@code mistake=NAME} for a wrong answer.
  */
 final class PieceBlocks extends SmallBrokerMacro {
     /** A longer list of imports is folded. */
     private static final int MOST_OPEN_IMPORTS = 6;
     private static final String GREY = "<span style=\"color: #6b7279\">%s</span>";
 
-    private final Path module;
+    private final Path root;
     private final CodeLines java;
     private Pieces pieces;
 
     PieceBlocks(String macro, Path root, CodeLines java, BiConsumer<String, String> report) {
         super(macro, report);
-        this.module = root.resolve(MODULE);
+        this.root = root;
         this.java = java;
     }
 
     @Override
-    StructuralNode print(StructuralNode parent, String name, Map<String, Object> attributes) {
+    StructuralNode print(StructuralNode parent, String name, Map<String, Object> attributes) throws IOException {
         var document = parent.getDocument();
         var listing = find(attributes.getOrDefault("lab", document.getAttribute("docname", "")).toString(), name);
         var id = document.getAttribute("idprefix") + getName() + "-" + name;
         return switch (document.getAttribute("backend").toString()) {
             case "html5" -> createBlock(parent, "pass", forThePage(listing, id));
-            case "revealjs" -> createBlock(parent, "pass", forASlide(listing));
+            case "revealjs" -> createBlock(parent, "pass", getName().equals("piece") ? forASlide(listing)
+                : answerForASlide(pieces.named(listing.piece().lab(), name), attributes.get("mistake")));
             default -> onPaper(parent, listing, id);
         };
     }
@@ -45,7 +48,7 @@ final class PieceBlocks extends SmallBrokerMacro {
             throw new IllegalArgumentException("outside of its chapter, a piece needs its lab, as in piece::accept[lab=31]");
         }
         if (pieces == null) {
-            pieces = Pieces.read(module);
+            pieces = Pieces.read(root.resolve(MODULE));
         }
         var piece = pieces.named(Integer.parseInt(labOrChapter.substring(0, 2)), name);
         return PieceListing.of(pieces, piece, getName().equals("answer"));
@@ -61,6 +64,18 @@ final class PieceBlocks extends SmallBrokerMacro {
     /** A slide has no room for imports. */
     private String forASlide(PieceListing listing) {
         return "<figure class=\"listingblock piece\">\n" + caption(listing) + change(listing) + "</figure>";
+    }
+
+    private String answerForASlide(Piece task, Object mistake) throws IOException {
+        var listings = new AnswerListings(task, java);
+        if (mistake == null) {
+            return listings.ours();
+        }
+        var lab = Sources.of(root).course().chapters().stream().filter(each -> each.folder().startsWith(task.lab() + "-"))
+            .findFirst().orElseThrow();
+        return WrongAnswer.allOf(root, lab.folder()).stream()
+            .filter(each -> each.name().equals(mistake) && each.text("task").equals(task.name())).findFirst().map(listings::wrong)
+            .orElseThrow(() -> new IllegalArgumentException(task.name() + " has no wrong answer " + mistake + ".yaml"));
     }
 
     private static String caption(PieceListing listing) {

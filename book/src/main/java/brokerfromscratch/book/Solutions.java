@@ -2,21 +2,21 @@ package brokerfromscratch.book;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Keeps the solutions out of the lesson before the lab. Their slides have the role {@code solution}, and are the last ones of a
- * deck, so that all others have the same numbers with and without them.
+ * Keeps the solutions out of the lesson before the lab. Their slides have the role {@code solution}. Each follows its task
+ * in a deck with tasks. In other decks they come last, so that all other slides have the same numbers with and without them.
  */
 final class Solutions {
-    private static final Pattern FIRST = Pattern.compile("(?m)^\\[\\.solution\\b");
-    private static final Pattern OTHER_SLIDE = Pattern.compile("(?m)^(?!\\[\\.solution\\b).*\\R(== |step::)");
+    private static final Pattern ANSWER = Pattern.compile("(?m)^answer::.*");
     private static final Pattern PRINTED = Pattern.compile("(?s)<section [^>]*class=\"solution\\b.*?</section>");
 
     private Solutions() {}
 
-    /** Returns the text of a deck up to its first solution. */
+    /** Returns the text of a deck without its solutions. */
     static String lesson(String deck) {
-        return FIRST.split(deck, 2)[0];
+        return Deck.sourcesOfSlides(deck).stream().filter(slide -> !slide.startsWith("[.solution")).collect(Collectors.joining());
     }
 
     /** @param files those in which the learner writes */
@@ -24,7 +24,9 @@ final class Solutions {
         var lesson = lesson(deck);
         files.stream().filter(file -> lesson.contains("/" + file + "[")).forEach(file ->
             problems.add(where, "the learner writes " + file + ", so a slide that includes it needs `[.solution]`"));
-        if (OTHER_SLIDE.matcher(deck.substring(lesson.length())).find()) {
+        ANSWER.matcher(lesson).results()
+            .forEach(line -> problems.add(where, "a slide with `" + line.group() + "` needs `[.solution]`"));
+        if (!deck.startsWith(lesson) && !deck.contains("\ntask::")) {
             problems.add(where, "slides with `[.solution]` must be the last ones");
         }
     }

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The source files of the pages, in reading order. */
@@ -142,6 +144,11 @@ record Sources(Path root, Course course) {
     static String where(Path root, Path page, List<String> mentioned) {
         return mentioned.stream().map(text -> where(root, page, text)).filter(place -> !place.equals(slashes(page)))
             .findFirst().orElse(slashes(page));
+    }
+
+    /** Replaces the first line that matches with an include of this file. */
+    static String withInclude(String text, Pattern line, Path file) {
+        return line.matcher(text).replaceFirst(Matcher.quoteReplacement("include::" + slashes(file.toAbsolutePath()) + "[]"));
     }
 
     static String slashes(Path path) {

@@ -6,11 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.Yaml;
 
 /**
  * Makes the slide that a line {@code step::1[]} in a deck stands for. It tells the room what to do now, in which files, and for
@@ -35,7 +33,8 @@ record StepSlides(Path root, String name) {
 
         String title() {
             var remark = part > 1 ? ", continued" : yaml.get("kind").equals("stretch") ? ", if you want more" : "";
-            return "Step " + number() + remark + ": " + yaml.get("title");
+            var kind = yaml.containsKey("taskMinutes") ? "Your own design, step " : "Step ";
+            return kind + number() + remark + ": " + yaml.get("title");
         }
 
         /** Returns {@code step-2}, or for a part, {@code step-1a}. */
@@ -71,8 +70,7 @@ record StepSlides(Path root, String name) {
         for (var step : shown) {
             var file = Files.createDirectories(work).resolve(name + "-" + step.id() + ".adoc");
             Files.writeString(file, slide(step) + (step.hasNotes ? "" : notes(step)));
-            text = LINE.matcher(text)
-                .replaceFirst(Matcher.quoteReplacement("include::" + Sources.slashes(file.toAbsolutePath()) + "[]"));
+            text = Sources.withInclude(text, LINE, file);
         }
         return text;
     }
@@ -96,9 +94,7 @@ record StepSlides(Path root, String name) {
     }
 
     private List<Map<?, ?>> steps() throws IOException {
-        var yaml = LabSteps.yaml(root, name);
-        Map<?, ?> lab = Files.exists(yaml) ? new Yaml().load(Files.readString(yaml)) : Map.of("steps", List.of());
-        return ((List<?>) lab.get("steps")).stream().<Map<?, ?>>map(step -> (Map<?, ?>) step).toList();
+        return LabSteps.of(root, name);
     }
 
     private String slide(Step step) throws IOException {
@@ -123,7 +119,7 @@ record StepSlides(Path root, String name) {
             step.hasExample && example.find() ? example.group() : "", requirements, commands(step));
     }
 
-    /** The chapters of Part VIII name no files, because the learner chooses them. */
+    /** In Part VIII, these slides are for a design of one's own, so they name no files. */
     private static String place(Step step, String text) {
         var files = FILES.matcher(text);
         return files.find() ? files.group(1) + (step.yaml.get("yours") == null ? "" : ": the whole class is yours")
@@ -151,7 +147,7 @@ record StepSlides(Path root, String name) {
 
     /** Returns the pieces of the chapter that have this tag. */
     private List<String> tagged(String tag) throws IOException {
-        var chapter = Files.readString(root.resolve("book/chapters/" + name + ".adoc")).replace("\r\n", "\n");
+        var chapter = LabSteps.chapter(root, name);
         return Pattern.compile("(?s)// tag::" + tag + "\\[]\n(.*?)// end::" + tag + "\\[]").matcher(chapter).results()
             .map(piece -> piece.group(1)).toList();
     }

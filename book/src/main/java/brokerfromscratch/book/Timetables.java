@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asciidoctor.ast.StructuralNode;
 import org.asciidoctor.extension.BlockMacroProcessor;
@@ -32,13 +33,22 @@ final class Timetables extends BlockMacroProcessor {
         var time = Workshop.START;
         var slide = 1;
         for (var part : workshop.parts()) {
-            lines.add("|" + time + " |" + part.minutes() + " |" + part.title().replace("|", "\\|") + steps(part) + " |" + slide);
+            lines.add("|" + time + " |" + part.minutes() + " |" + part.title().replace("|", "\\|") + steps(part) + tasks(part)
+                + " |" + slide);
             time = time.plusMinutes(part.minutes());
             slide += (slide == 1 ? 2 : 0) + (part.isBreak() ? 1 : part.slides().size());      // 2: the welcome and the plan
         }
         lines.add("|" + time + " |" + workshop.spare() + " |Spare, until " + time.plusMinutes(workshop.spare()) + " |");
         lines.add("|===");
         return lines;
+    }
+
+    private static String tasks(Part part) {
+        var byLab = part.slides().stream().filter(slide -> slide.id().startsWith("task-"))
+            .collect(Collectors.groupingBy(slide -> slide.deck().number(), TreeMap::new, Collectors.counting()));
+        return byLab.entrySet().stream()
+            .map(lab -> " (lab %s, %d task%s)".formatted(lab.getKey(), lab.getValue(), lab.getValue() == 1 ? "" : "s"))
+            .collect(Collectors.joining());
     }
 
     private static String steps(Part part) {

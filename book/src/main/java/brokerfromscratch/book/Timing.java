@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
  * @param text of the deck
  */
 record Timing(Path deck, String text) {
-    /** For the slide of a step that has no notes of its own: the time to read it, not to do it. */
+    /** For the slide of a step or task that has no notes of its own: the time to read it, not to do it. */
     static final int STEP_MINUTES = 1;
 
     private static final Pattern LESSON = Pattern.compile("(?m)^:minutes: *(\\d+)");
     private static final Pattern SLIDE =
-        Pattern.compile("(?m)^\\[\\.notes]\\R--\\R(?:(\\d+) minutes?\\b)?|^step::\\d+\\[.*](?!\\s*\\[\\.notes])");
+        Pattern.compile("(?m)^\\[\\.notes]\\R--\\R(?:(\\d+) minutes?\\b)?|^(?:step|task)::.*](?!\\s*\\[\\.notes])");
     private static final Pattern WORK = Pattern.compile("(?m)^\\d+ minutes?, then (\\d+) minutes of work");
     private static final Pattern PRINTED =
         Pattern.compile("(?s)<section(?=.*?<aside class=\"notes\">(?:<[^>]*>|\\s)*(\\d+) minute)");
@@ -39,7 +39,7 @@ record Timing(Path deck, String text) {
 
     static List<Integer> minutesOfSlides(String text) {
         return SLIDE.matcher(text).results().map(slide -> slide.group(1) != null ? Integer.parseInt(slide.group(1))
-            : slide.group().startsWith("step") ? STEP_MINUTES : 0).toList();
+            : slide.group().startsWith("[") ? 0 : STEP_MINUTES).toList();
     }
 
     /** Returns 5 for a slide whose notes begin with "1 minute, then 5 minutes of work". Only a workshop counts these. */

@@ -3,13 +3,11 @@ package brokerfromscratch.book;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -95,58 +93,14 @@ class WorkshopTest {
             for (var deck : workshop.slides().stream().map(Deck.Slide::deck).distinct().toList()) {
                 var core = new StepSlides(ROOT, deck.name()).in(deck.text()).stream()
                     .filter(step -> step.yaml().get("kind").equals("core")).map(StepSlides.Step::id).toList();
-                // The day from scratch has its own slides for the steps; see tasks.
-                var planned = workshop.name().equals("scratch") ? ""
+                // The days from scratch have tasks in place of steps; see ScratchDaysTest.
+                var planned = workshop.name().startsWith("scratch") ? ""
                     : fewerSteps.getOrDefault(workshop.name() + " " + deck.number(), String.join(" ", core));
                 assertThat(workshop.slides()).filteredOn(slide -> slide.deck().equals(deck)).map(Deck.Slide::id)
                     .filteredOn(core::contains).isEqualTo(planned.isEmpty() ? List.of() : List.of(planned.split(" ")));
             }
         });
         assertThat(problems.all()).isEmpty();
-    }
-
-    @Test
-    @DisplayName("from scratch has each task of labs 31 to 33, its answer only after its check, and each lab's whole check")
-    void tasks() throws IOException {
-        var day = String.join("", slidesFromScratch());
-        var tasks = Pieces.read(ROOT.resolve(PieceBlocks.MODULE)).all().stream()
-            .filter(each -> each.isTask() && each.lab() <= 33);
-
-        assertThat(tasks).isNotEmpty().allSatisfy(task -> {
-            var quickTest = "lab check " + task.lab() + " " + task.step() + " --rules`";
-            var answer = "answer::" + task.name() + "[";
-            assertThat(day).containsOnlyOnce(answer)
-                .containsSubsequence(task.task().method() + "`#", quickTest, answer, "lab check " + task.lab() + "`");
-        });
-    }
-
-    @Test
-    @DisplayName("from scratch has each exercise's first command directly below its title")
-    void firstCommands() {
-        assertThat(slidesFromScratch()).filteredOn(slide -> slide.contains("minutes of work")).isNotEmpty()
-            .allSatisfy(slide -> assertThat(slide)
-                .containsPattern("\\A.*\n\n(\\[\\.command]\n|\\[\\.now]\n.*\\[\\.first])`\\./lab "));
-    }
-
-    @Test
-    @DisplayName("from scratch quotes only titles that its chapters have, and never replaces a pair's whole program")
-    void advice() throws IOException {
-        var chapters = new StringBuilder();
-        for (var name : List.of("31-own-topics", "32-own-records", "33-own-disk")) {
-            chapters.append(Files.readString(ROOT.resolve("book/chapters/" + name + ".adoc")));
-        }
-        var day = String.join("", slidesFromScratch());
-        var titles = Pattern.compile("(?:Chapter \\d\\d:\\*|challenge|task|unfold) \"(.+?)\"").matcher(day).results();
-
-        assertThat(titles).isNotEmpty()
-            .allSatisfy(title -> assertThat(chapters.toString().lines()).contains("." + title.group(1)));
-        assertThat(day).doesNotContainPattern("lab start \\d[\\d ]*--ours");
-    }
-
-    /** Returns the source of each of the day's slides, from its title on. */
-    private static List<String> slidesFromScratch() {
-        return Workshop.read(ROOT, "scratch", new Problems()).orElseThrow().slides().stream()
-            .map(slide -> slide.deck().text().split("\n== |\nstep::")[slide.index()]).toList();
     }
 
     private static void assertRejected(String right, String wrong, String message) {
