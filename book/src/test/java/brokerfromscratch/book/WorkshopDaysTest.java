@@ -25,7 +25,7 @@ class WorkshopDaysTest {
     private static final Pattern EXERCISE = Pattern.compile("chapter (\\d\\d), \"(.+?)\"");
 
     @ParameterizedTest
-    @ValueSource(strings = {"applications", "operations", "scratch"})
+    @ValueSource(strings = {"applications", "operations", "scratch", "scratch-2", "scratch-3"})
     @DisplayName("nobody works for more than 90 minutes without a break")
     void breaks(String day) {
         var minutes = 0;

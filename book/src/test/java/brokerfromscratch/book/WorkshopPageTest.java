@@ -39,7 +39,8 @@ class WorkshopPageTest {
 
     @ParameterizedTest
     @CsvSource({"storage, step-1b-02 solution-1-02 break-2", "applications, step-1-10 solution-1-10 break-4",
-        "operations, given-operators step-3-26 solution-3-26", "scratch, given-guided write-31-2-guided answer-31-2-guided"})
+        "operations, given-operators step-3-26 solution-3-26",
+        "scratch, failure-original-33 task-original-33 answer-original-33"})
     @DisplayName("leads from the welcome to the end with the right arrow, in the minutes of its timetable, and each slide fits")
     void rightArrow(String name, String someSlides) {
         var workshop = Workshop.read(ROOT, name, new Problems()).orElseThrow();
@@ -62,6 +63,21 @@ class WorkshopPageTest {
         assertThat(browser.texts(".pause time")).allMatch(time -> time.startsWith(", until "));
         assertThat(browser.run("return document.querySelector('.plan time').textContent")).isEqualTo("09:00");
         assertThat(browser.errors()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"scratch-2", "scratch-3", "32-own-records-solutions", "35-own-groups-solutions"})
+    @DisplayName("fits each slide with a task, too, although its text and code come from the chapter")
+    void tasksFit(String name) {
+        browser.open(DECKS.resolve(name + ".html"), "body");
+        browser.awaitText(".ready .present h1", "");
+
+        assertThat(browser.run("""
+            return Reveal.getSlides().filter((slide, index) => {
+              Reveal.slide(index);
+              return slide.scrollHeight > 720;
+            }).map(slide => slide.id).join(' ')""")).as("the slides that overflow").isEqualTo("");
+        assertThat(browser.texts(".task .stub")).isNotEmpty().allMatch(stub -> stub.contains("Your turn: "));
     }
 
     @Test

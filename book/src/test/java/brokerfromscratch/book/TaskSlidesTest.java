@@ -1,0 +1,123 @@
+package brokerfromscratch.book;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import brokerfromscratch.book.Deck.Slide;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Pieces;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("In the slides, a task of the small broker")
+class TaskSlidesTest {
+    private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
+    private static final List<Piece> TASKS = Pieces.read(ROOT.resolve(SmallBrokerMacro.MODULE)).tasks();
+    private static final TaskSlides ELECTION = new TaskSlides(ROOT, "36-own-election");
+    private static final Pattern PICTURE = Pattern.compile("(?<=image::|target=)own-[\\w-]+");
+
+    private final Problems problems = new Problems();
+
+    @Test
+    @DisplayName("has the chapter's goal, the stub, the command and the minutes, and the hint only in the notes")
+    void slide(@TempDir Path work) throws IOException {
+        var box = ELECTION.boxes().get(2);
+        var minutes = LabSteps.of(ROOT, ELECTION.name()).get(2).get("taskMinutes");
+        var deck = ELECTION.includedIn("= A\n\ntask::recent-majority[omit=1]\n", work, problems);
+
+        assertThat(deck).hasLineCount(3).contains("include::");
+        assertThat(work.resolve("36-own-election-task-recent-majority.adoc")).content().doesNotContain(box.blocks().get(0))
+            .containsSubsequence("*" + minutes + " minutes*", "`./lab start`", box.blocks().get(1), "boolean hasMajority() {",
+                "Your turn: hasMajority", "`./lab check 36 3 --rules`", "[.notes]", box.hint());
+        assertThat(problems.all()).singleElement().asString().contains("for each of [check-timer, vote, recent-majority]");
+    }
+
+    @Test
+    @DisplayName("shares its step's minutes with the step's other tasks, and no minute is lost by rounding")
+    void shares() throws IOException {
+        var minutes = (int) LabSteps.of(ROOT, ELECTION.name()).get(1).get("taskMinutes");
+        var tasks = ELECTION.in("task::check-timer[weight=6]\n\ntask::vote[]\n");
+
+        assertThat(tasks).map(TaskSlides.Task::beginsStep).containsExactly(true, false);
+        assertThat(tasks).map(TaskSlides.Task::minutes)
+            .containsExactly(Math.round(minutes * 6 / 7f), minutes - Math.round(minutes * 6 / 7f));
+    }
+
+    @Test
+    @DisplayName("is rejected if its name or an attribute is wrong, and so is an answer that isn't marked as a solution")
+    void wrongLines() {
+        for (var line : List.of("task::fits[]", "task::vote[minutes=5]", "task::vote[weight=0]")) {
+            assertThatIllegalArgumentException().isThrownBy(() -> ELECTION.in(line)).withMessageContaining("a task of lab 36");
+        }
+        Solutions.check("deck", "= A\n\ntask::vote[]\n\n== Ours\n\nanswer::vote[lab=36]\n", List.of(), problems);
+
+        assertThat(problems.all()).containsExactly("deck: a slide with `answer::vote[lab=36]` needs `[.solution]`");
+    }
+
+    @Test
+    @DisplayName("follows its failure, and is followed by our answer and a wrong one, which only the solutions have")
+    void order() throws IOException {
+        for (var task : TASKS) {
+            var deck = deckOf(task);
+            var name = task.name();
+
+            assertThat(deck.slides()).map(Slide::id)
+                .containsSequence("failure-" + name, "task-" + name, "answer-" + name, "wrong-" + name);
+            assertThat(deck.text()).containsPattern("#wrong-" + name + "]\n== .*\\?\n\nanswer::" + name + "\\[.*mistake=");
+            assertThat(Solutions.lesson(deck.text())).contains("task::" + name).doesNotContain("answer::");
+        }
+    }
+
+    @Test
+    @DisplayName("isn't given away by an earlier slide or its notes, in its deck or on the three days")
+    void noSpoilers(@TempDir Path work) throws IOException {
+        var days = ScratchDaysTest.slides();
+        for (var deck : Deck.all(ROOT).stream().filter(Deck::isOfSmallBroker).toList()) {
+            new TaskSlides(ROOT, deck.name()).includedIn(deck.text(), work, problems);
+        }
+        for (var task : TASKS) {
+            var deck = deckOf(task);
+            var spoilers = spoilers(task, deck).toArray(String[]::new);
+
+            assertThat(shownUpTo(task, deck.slides(), work)).as(task.name()).doesNotContain(spoilers);
+            assertThat(shownUpTo(task, days, work)).as("%s, on the days", task.name()).doesNotContain(spoilers);
+        }
+        assertThat(problems.all()).isEmpty();
+    }
+
+    /** Returns what states the task's rule: our answer and its lines, the pictures in its fold, and the step's requirements. */
+    private static List<String> spoilers(Piece task, Deck deck) throws IOException {
+        var box = new TaskSlides(ROOT, deck.name()).boxes().stream().filter(each -> each.name().equals(task.name())).findFirst();
+        var spoilers = new ArrayList<>(List.of("answer::" + task.name() + "[", deck.number() + " step-" + task.step()));
+        task.task().body().stream().map(String::strip).filter(line -> line.length() > 25).forEach(spoilers::add);
+        PICTURE.matcher(box.orElseThrow().answer()).results().map(MatchResult::group).forEach(spoilers::add);
+        // Where a task replaces a method, the chapter shows the old one first.
+        spoilers.removeAll(task.removed().stream().map(String::strip).toList());
+        return spoilers;
+    }
+
+    /** Includes the task's own slide. If a day gives the task out, that is all slides. */
+    private static String shownUpTo(Piece task, List<Slide> slides, Path work) throws IOException {
+        var ids = slides.stream().map(Slide::id).toList();
+        var own = ids.indexOf("task-" + task.name());
+        var shown = new ArrayList<String>();
+        for (var slide : own < 0 ? slides : slides.subList(0, own + 1)) {
+            var generated = work.resolve(slide.deck().name() + "-" + slide.id() + ".adoc");
+            shown.addAll(List.of(slide.deck().number() + " " + slide.id(), slide.source(),
+                Files.exists(generated) ? Files.readString(generated) : ""));
+        }
+        return String.join("\n", shown);
+    }
+
+    private static Deck deckOf(Piece task) throws IOException {
+        return Deck.all(ROOT).stream().filter(deck -> deck.number().equals(String.valueOf(task.lab()))).findFirst().orElseThrow();
+    }
+}
