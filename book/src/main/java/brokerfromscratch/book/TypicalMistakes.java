@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -15,7 +15,9 @@ import org.asciidoctor.ast.StructuralNode;
 import org.asciidoctor.extension.BlockMacroProcessor;
 import org.yaml.snakeyaml.Yaml;
 
-/** The macro {@code typical-mistakes::[]}: lists the wrong answers in {@code solutions/NN-name/answers}, by lab and step. */
+/**
+ * The macro {@code typical-mistakes::small[]}, or {@code large}: lists the wrong answers of one broker's labs, by task and step.
+ */
 final class TypicalMistakes extends BlockMacroProcessor {
     private final Path root;
 
@@ -27,65 +29,60 @@ final class TypicalMistakes extends BlockMacroProcessor {
     @Override
     public StructuralNode process(StructuralNode parent, String target, Map<String, Object> attributes) {
         try {
-            for (var solution : filesIn(root.resolve("solutions"))) {
-                var lab = root.resolve("labs").resolve(solution.getFileName()).resolve("lab.yaml");
-                if (Files.exists(lab)) {
-                    parseContent(parent, ofLab(read(lab), mistakesIn(solution.resolve("answers"))));
-                }
-            }
+            parseContent(parent, lines(root, target.equals("small")));
             return null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static List<Map<?, ?>> mistakesIn(Path answers) throws IOException {
-        var mistakes = new ArrayList<Map<?, ?>>();
-        for (var file : filesIn(answers.resolve("mistakes"))) {
-            if (file.toString().endsWith(".yaml")) {
-                mistakes.add(read(file));
-            }
+    static List<String> lines(Path root, boolean isSmall) throws IOException {
+        var pieces = isSmall ? Pieces.read(root.resolve(SmallBrokerMacro.MODULE)) : new Pieces(Map.of(), List.of());
+        var labs = Sources.of(root).course().parts().stream().filter(part -> part.buildsTheSmallBroker() == isSmall)
+            .flatMap(part -> part.chapters().stream()).map(Course.Chapter::folder).sorted()
+            .filter(lab -> Files.exists(LabSteps.yaml(root, lab))).toList();
+        var lines = new ArrayList<String>();
+        for (var lab : labs) {
+            lines.addAll(ofLab(root, lab, pieces));
         }
-        return mistakes;
-    }
-
-    private static List<String> ofLab(Map<?, ?> lab, List<Map<?, ?>> mistakes) {
-        var lines = new ArrayList<>(List.of(".Lab " + lab.get("lab") + ": " + text(lab.get("title")), "[%collapsible]", "===="));
-        for (var step : ((List<?>) lab.get("steps")).stream().map(each -> (Map<?, ?>) each).toList()) {
-            var rows = mistakes.stream().filter(mistake -> mistake.get("step").equals(step.get("number")))
-                .map(TypicalMistakes::row).toList();
-            if (!rows.isEmpty()) {
-                lines.addAll(List.of(".Step " + step.get("number") + ": " + text(step.get("title")), "[cols=\"5,4,3\"]", "|===",
-                    "|The mistake |Its message contains |The invariant", ""));
-                lines.addAll(rows);
-                lines.addAll(List.of("|===", ""));
-            }
-        }
-        lines.add("====");
         return lines;
     }
 
-    /** The first sentence of an invariant is its name. */
-    private static String row(Map<?, ?> mistake) {
-        var invariant = Objects.toString(mistake.get("breaks"), "").split("\\.\\s")[0];
-        return Stream.of(mistake.get("seen"), mistake.get("message"), invariant)
-            .map(cell -> "|" + text(cell).replace("|", "\\|")).collect(Collectors.joining(" "));
+    private static List<String> ofLab(Path root, String folder, Pieces pieces) throws IOException {
+        Map<?, ?> lab = new Yaml().load(Files.readString(LabSteps.yaml(root, folder)));
+        var mistakes = WrongAnswer.allOf(root, folder);
+        var lines = new ArrayList<>(List.of(".Lab " + lab.get("lab") + ": " + text(lab.get("title")), "[%collapsible]", "===="));
+        var tasks = pieces.tasks().stream().filter(task -> folder.startsWith(task.lab() + "-")).toList();
+        for (var task : tasks) {
+            lines.addAll(table("Step " + task.step() + ", the task `" + task.task().method() + "`",
+                mistakes.stream().filter(mistake -> mistake.text("task").equals(task.name())).toList()));
+        }
+        for (var step : LabSteps.of(root, folder)) {
+            var pace = tasks.isEmpty() ? "" : ", for those who write all the code";
+            lines.addAll(table("Step " + step.get("number") + pace + ": " + text(step.get("title")),
+                mistakes.stream().filter(mistake -> mistake.text("step").equals(step.get("number").toString())).toList()));
+        }
+        lines.addAll(List.of("====", ""));
+        return lines;
+    }
+
+    /** The first sentence of an invariant is its name. The small broker's chapters list no invariants. */
+    private static List<String> table(String title, List<WrongAnswer> mistakes) {
+        var columns = mistakes.stream().allMatch(mistake -> mistake.text("breaks").isEmpty()) ? 2 : 3;
+        var lines = new ArrayList<>(List.of("." + title, columns == 2 ? "[cols=\"5,4\"]" : "[cols=\"5,4,3\"]", "|===",
+            "|The mistake |Its message contains" + (columns == 2 ? "" : " |The invariant"), ""));
+        for (var mistake : mistakes) {
+            lines.add(Stream.of(mistake.text("seen"), mistake.text("message"), mistake.text("breaks").split("\\.\\s")[0])
+                .limit(columns).map(cell -> "|" + text(cell).replace("|", "\\|")).collect(Collectors.joining(" ")));
+        }
+        lines.addAll(List.of("|===", ""));
+        return mistakes.isEmpty() ? List.of() : lines;
     }
 
     /** Nothing in it is markup, except for code between backticks. */
     private static String text(Object value) {
-        var parts = Objects.toString(value, "").strip().replaceAll("\\s+", " ").replace("]", "\\]").split("`");
+        var parts = value.toString().strip().replaceAll("\\s+", " ").replace("]", "\\]").split("`");
         return IntStream.range(0, parts.length).mapToObj(i -> (i % 2 == 0 ? "pass:c[%s]" : "``pass:c[%s]``").formatted(parts[i]))
             .collect(Collectors.joining());
-    }
-
-    private static Map<?, ?> read(Path yaml) throws IOException {
-        return new Yaml().load(Files.readString(yaml));
-    }
-
-    private static List<Path> filesIn(Path folder) throws IOException {
-        try (var files = Files.isDirectory(folder) ? Files.list(folder) : Stream.<Path>empty()) {
-            return files.sorted().toList();
-        }
     }
 }

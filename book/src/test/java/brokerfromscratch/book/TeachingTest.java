@@ -2,11 +2,13 @@ package brokerfromscratch.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
@@ -32,10 +34,35 @@ class TeachingTest {
     void debriefs() throws IOException {
         var page = Files.readString(PAGE);
         var labs = Sources.of(ROOT).course().chapters().stream().map(chapter -> chapter.folder())
-            .filter(folder -> Files.exists(ROOT.resolve("labs/" + folder + "/lab.yaml"))).map(folder -> folder.substring(0, 2));
+            .filter(folder -> Files.exists(LabSteps.yaml(ROOT, folder))).map(folder -> folder.substring(0, 2));
         for (var lab : labs.toList()) {
             var questions = page.split("\\[\\[debrief-" + lab + "]]")[1].split("\\[\\[")[0];
             assertThat(questions.lines().filter(line -> line.startsWith(". "))).as(lab).hasSize(3);
         }
+    }
+
+    @Test
+    @DisplayName("lists every wrong answer of every lab once, the small broker's under their tasks")
+    void mistakes() throws IOException {
+        var small = TypicalMistakes.lines(ROOT, true);
+        var rows = Stream.concat(small.stream(), TypicalMistakes.lines(ROOT, false).stream());
+
+        try (var files = Files.find(ROOT.resolve("solutions"), 5, (file, any) -> file.getParent().endsWith("mistakes"))) {
+            assertThat(rows.filter(line -> line.startsWith("|pass:")).count())
+                .isEqualTo(files.filter(file -> file.toString().endsWith(".yaml")).count());
+        }
+        assertThat(String.join("\n", small)).containsSubsequence("`voteFor`", "asks again is refused", "`hasMajority`");
+    }
+
+    @Test
+    @DisplayName("has a week for each lab of the small broker with its tasks, and then for the three subjects")
+    void weeks() throws IOException {
+        var rows = Files.readString(PAGE).split("\\[#weekly]")[1].split("\\|===")[1].lines()
+            .filter(line -> line.matches("\\|\\d.*")).toList();
+
+        assertThat(rows).map(row -> row.split(" \\|")[1].substring(0, 2))
+            .containsExactly("31", "32", "33", "34", "35", "36", "37", "38", "12", "19", "26");
+        assertThat(Pieces.read(ROOT.resolve(SmallBrokerMacro.MODULE)).tasks())
+            .allSatisfy(task -> assertThat(rows.get(task.lab() - 31)).contains("`" + task.task().method() + "`"));
     }
 }
