@@ -77,6 +77,18 @@ class TaskSlidesTest {
     }
 
     @Test
+    @DisplayName("that is its lab's last one is followed by the lab's check, after a start if later steps still bring code")
+    void lastTask() throws IOException {
+        for (var deck : Deck.all(ROOT).stream().filter(Deck::isOfSmallBroker).toList()) {
+            var boxes = new TaskSlides(ROOT, deck.name()).boxes();
+            var isInLastStep = boxes.get(boxes.size() - 1).step() == LabSteps.of(ROOT, deck.name()).size();
+
+            assertThat(deck.slides()).filteredOn(slide -> slide.id().equals("moment")).map(Slide::source).singleElement()
+                .asString().contains("[.command]\n" + (isInLastStep ? "" : "`./lab start` and then ") + "`./lab check");
+        }
+    }
+
+    @Test
     @DisplayName("isn't given away by an earlier slide or its notes, in its deck or on the three days")
     void noSpoilers(@TempDir Path work) throws IOException {
         var days = ScratchDaysTest.slides();
