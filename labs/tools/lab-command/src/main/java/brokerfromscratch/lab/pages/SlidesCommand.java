@@ -18,11 +18,11 @@ import picocli.CommandLine.Parameters;
     "Keys: s opens the notes and a clock, f switches to full screen, ? shows the other keys."})
 public final class SlidesCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",
-        description = "The lab, for example 02, or a workshop: storage or clusters (half a day each), "
-            + "or applications, operations, scratch, day-1 or day-2.")
+        description = "The lab, for example 02, or a workshop: scratch, scratch-2 or scratch-3 (the small broker), "
+            + "applications, operations, day-1 or day-2, or for half a day, storage or clusters.")
     private String typed;
 
-    @Option(names = "--solutions", description = "Add the slides with our solution at the end, for the lesson after the lab.")
+    @Option(names = "--solutions", description = "Add the slides with our solutions, for the lesson after the lab.")
     private boolean solutions;
 
     @Override
