@@ -68,7 +68,7 @@ class ScratchDaysTest {
             chapters.append(LabSteps.chapter(ROOT, deck.name()));
         }
 
-        assertThat(Pattern.compile("(?:challenge|unfold) \"(.+?)\"").matcher(TEXT).results()).isNotEmpty()
-            .allSatisfy(title -> assertThat(chapters.toString().lines()).contains("." + title.group(1)));
+        assertThat(Pattern.compile("(?:challenge|guided way for) \"(.+?)\"").matcher(TEXT).results()).isNotEmpty()
+            .allSatisfy(title -> assertThat(chapters).containsPattern("(?m)^\\..*" + Pattern.quote(title.group(1)) + "$"));
     }
 }
