@@ -13,7 +13,7 @@ parts:
   - lunch: 60
   - title: Notice the dead
     slides: [35 given-sessions..failure-right-to-commit, guided gift-right-to-commit, 35 moment]
-  - title: Kafka Streams on your broker
+  - title: Run Kafka Streams
     slides: [12 changelog..repartition, guided word-count..word-count-restart, 12 counted-again]
   - break: 10
   - title: Elect a leader

@@ -24,6 +24,6 @@ parts:
     slides: [guided pods, 26 replaced, 26 apart, 26 readiness, 26 operator..production, guided next]
 farewell: Thank you
 lessons:
-  - Acknowledge a record only when a majority has it.
-  - Elect only a node that has everything committed.
+  - Acknowledge only what a majority has.
+  - Elect only a node that lacks none of it.
   - Kubernetes replaces pods, and replicas keep you available.

@@ -24,6 +24,8 @@ record TaskSlides(Path root, String name) {
     /** The slide has a place of its own for the command, so this sentence and the rest of its paragraph are left out. */
     private static final Pattern HOW_TO_TEST = Pattern.compile("(?:(?:Test|Check) your answer with )?`\\./lab check .*");
     private static final Pattern LINK = Pattern.compile("xref:\\S+?\\[(.*?)]|<<[\\w-]+,(.*?)>>");
+    private static final String CATCHING_UP = "A pair without the previous task types our answer to it, "
+        + "because `./lab start --ours` would fill in this one, too. ";
 
     /**
      * @param omitted the blocks of the box, counted from 1, that the slide leaves to the slides before it
@@ -115,14 +117,14 @@ record TaskSlides(Path root, String name) {
 
             [.notes]
             --
-            %d minute. Leave this slide up while they work. The chapter's hint, for a pair that is stuck:
+            %d minute. Leave this slide up while they work. %sThe chapter's hint, for a pair that is stuck:
 
             %s--
 
             """.formatted(task.id(), title.substring(0, 1).toLowerCase() + title.substring(1), task.minutes, start,
             stub.task().method(), goal(task), stub.file(), stub.lab(), stub.step(),
             String.join("\n", stub.added()).stripTrailing().stripIndent().strip(), commands(task, stub), Timing.STEP_MINUTES,
-            withoutLinks(task.box.hint()));
+            task.beginsStep ? "" : CATCHING_UP, withoutLinks(task.box.hint()));
     }
 
     private static String goal(Task task) {
