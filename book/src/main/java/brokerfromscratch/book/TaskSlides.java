@@ -123,8 +123,8 @@ record TaskSlides(Path root, String name) {
 
             """.formatted(task.id(), title.substring(0, 1).toLowerCase() + title.substring(1), task.minutes, start,
             stub.task().method(), goal(task), stub.file(), stub.lab(), stub.step(),
-            String.join("\n", stub.added()).stripTrailing().stripIndent().strip(), commands(task, stub), Timing.STEP_MINUTES,
-            task.beginsStep ? "" : CATCHING_UP, withoutLinks(task.box.hint()));
+            String.join("\n", stub.added()).stripTrailing().stripIndent().strip(), commands(task, stub, all),
+            Timing.STEP_MINUTES, task.beginsStep ? "" : CATCHING_UP, withoutLinks(task.box.hint()));
     }
 
     private static String goal(Task task) {
@@ -138,9 +138,11 @@ record TaskSlides(Path root, String name) {
         return LINK.matcher(text).replaceAll("$1$2");
     }
 
-    /** Catching up brings all stubs of a step, so only its first task offers that. */
-    private static String commands(Task task, Piece stub) {
-        return ("*Verdict:* `./lab check %1$d %2$d --rules` · *Stuck?* `./lab hint`"
-            + (task.beginsStep ? " · *Behind?* `./lab start %1$d %2$d --tasks --ours`" : "")).formatted(stub.lab(), stub.step());
+    /** Catching up brings all stubs of a step, so only its first task offers that. Without a step, it also sets the pace. */
+    private static String commands(Task task, Piece stub, Pieces all) {
+        var beginsLab = all.tasks().stream().noneMatch(other -> other.lab() == stub.lab() && other.step() < stub.step());
+        var behind = " · *Behind?* `./lab start %d %s--tasks --ours`".formatted(stub.lab(), beginsLab ? "" : stub.step() + " ");
+        return "*Verdict:* `./lab check %d %d --rules` · *Stuck?* `./lab hint`".formatted(stub.lab(), stub.step())
+            + (task.beginsStep ? behind : "");
     }
 }

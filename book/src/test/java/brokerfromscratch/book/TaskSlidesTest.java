@@ -36,7 +36,8 @@ class TaskSlidesTest {
         assertThat(deck).hasLineCount(3).contains("include::");
         assertThat(work.resolve("36-own-election-task-recent-majority.adoc")).content().doesNotContain(box.blocks().get(0))
             .containsSubsequence("*" + minutes + " minutes*", "`./lab start`", box.blocks().get(1), "boolean hasMajority() {",
-                "Your turn: hasMajority", "`./lab check 36 3 --rules`", "[.notes]", box.hint());
+                "Your turn: hasMajority", "`./lab check 36 3 --rules`", "`./lab start 36 3 --tasks --ours`", "[.notes]",
+                box.hint());
         assertThat(problems.all()).singleElement().asString().contains("for each of [check-timer, vote, recent-majority]");
     }
 
