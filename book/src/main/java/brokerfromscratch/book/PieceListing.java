@@ -84,6 +84,9 @@ record PieceListing(Piece piece) {
     String headerLabel() {
         var count = piece.addedImports().size();
         var imports = count + (count == 1 ? " import" : " imports");
+        if (piece.isTask()) {
+            return "The stub comes with " + imports;
+        }
         return piece.isNewFile() ? "Begin with the package" + (count == 0 ? "" : " and " + imports) : "Add " + imports;
     }
 

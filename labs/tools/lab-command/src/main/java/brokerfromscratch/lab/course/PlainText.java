@@ -65,6 +65,8 @@ final class PlainText {
             block(List.of("[" + title + ": " + book + " shows it.]"));
         } else if (line.startsWith("piece::")) {
             block(List.of("[The stub is in your project, or in " + book + ".]"));
+        } else if (line.startsWith("program::")) {
+            block(List.of("[This code is in your project, or in " + book + ".]"));
         } else if (line.matches("\\[.*\\.guided.*]")) {
             until("=====", source);                         // its title
             until("=====", source);
