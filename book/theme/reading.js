@@ -117,12 +117,15 @@ function makeStepsFoldable() {
   onJump(reveal);
 }
 
-/** @param {string} hash */
-function revealGuidedWay(hash) {
+/**
+ * Opens the guided way or the notes on a design into which a link leads.
+ * @param {string} hash
+ */
+function revealFold(hash) {
   const target = targetOf(hash);
-  const way = target?.closest('details.guided:not([open])');
-  if (!target || !way) return;
-  way.setAttribute('open', '');
+  const fold = target?.closest('details:is(.guided, .design):not([open])');
+  if (!target || !fold) return;
+  fold.setAttribute('open', '');
   target.scrollIntoView();
 }
 
@@ -132,8 +135,8 @@ function openGuidedWays() {
     if (guidedChoice.isMade()) way.setAttribute('open', '');
     way.querySelector('summary')?.addEventListener('click', () => guidedChoice.remember(!way.hasAttribute('open')));
   }
-  revealGuidedWay(location.hash);
-  onJump(revealGuidedWay);
+  revealFold(location.hash);
+  onJump(revealFold);
 }
 
 /**

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  * @param headings the first line of each section, in ascending order
  */
 public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Integer> headings) {
-    /** Matches a folded block. The group is its title. */
-    private static final Pattern FOLDED = Pattern.compile("(?m)^\\[%collapsible.*\\R(\\..*)\\R====$(?s:.*?)^====$");
+    /** Matches a folded block, unless it has requirements for the reader's own design. The group is its title. */
+    private static final Pattern FOLDED = Pattern.compile("(?m)^\\[%collapsible(?!\\.design).*\\R(\\..*)\\R====$(?s:.*?)^====$");
 
     /** Matches the rest of a step in chapters 31 to 38, from its tour of our code on. */
     private static final Pattern FROM_TOUR =

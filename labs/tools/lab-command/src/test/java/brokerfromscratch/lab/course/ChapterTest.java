@@ -42,6 +42,14 @@ class ChapterTest {
     }
 
     @Test
+    @DisplayName("has the folded requirements for a design of your own when a lab starts")
+    void design() {
+        var chapter = Chapter.withoutAnswers(COURSE.lab("31"));
+
+        assertThat(String.join(" ", chapter.section(chapter.sectionOf(1, "")))).contains("Your broker must", "Metadata 8");
+    }
+
+    @Test
     @DisplayName("asks a folded question without its answer when a lab starts, and has the answer when it is read in full")
     void folded() {
         var lab = COURSE.lab("00");
