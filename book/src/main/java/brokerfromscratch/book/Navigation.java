@@ -2,6 +2,7 @@ package brokerfromscratch.book;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,16 +137,16 @@ final class Navigation {
             .formatted(relation, here.toRoot() + to.target(), word, Html.escaped(to.title()));
     }
 
-    /** Returns the list of sections if {@code page}, which may be null, is the current one. */
+    /** Returns the list of sections and tasks if {@code page}, which may be null, is the current one. */
     static String sections(Page page, Page here) {
         if (page == null || !page.source().equals(here.source())) {
             return "";
         }
-        var deepest = here.html().contains("<details class=\"guided\"") ? 3 : 2;
-        var sections = here.sections().stream().filter(section -> section.level() <= deepest).toList();
+        var sections = Stream.concat(here.sections().stream().filter(section -> section.level() == 2), here.tasks().stream())
+            .sorted(Comparator.comparing(Page.Section::start)).toList();
         return sections.size() < 2 ? "" : sections.stream()
             .map(section -> "<li%s><a href=\"#%s\">%s</a></li>\n"
-                .formatted(section.level() == 2 ? "" : " class=\"minor\"", section.id(), withoutLinks(section.titleHtml())))
+                .formatted(section.level() == 2 ? "" : " class=\"task\"", section.id(), withoutLinks(section.titleHtml())))
             .collect(Collectors.joining("", "\n<ul class=\"sections\" aria-label=\"On this page\">\n", "</ul>"));
     }
 

@@ -19,6 +19,8 @@ record Page(Path source, String target, String title, String html) {
     private static final Pattern ID = Pattern.compile("<(?!tr )[a-z][a-z0-9]*\\b[^<>]*?\\sid=\"([^\"]+)\"");
     private static final Pattern HEADING =
         Pattern.compile("(?s)<h([2-4])\\b[^>]*? id=\"([^\"]+)\"[^>]*>(?:<a class=\"anchor\"[^>]*></a>)?(.*?)</h\\1>");
+    private static final Pattern TASK = Pattern.compile(
+        "<div id=\"([^\"]+)\" class=\"sidebarblock your-turn\">\\s*<div class=\"content\">\\s*<div class=\"title\">(.*?)</div>");
 
     /** A heading in the page, with its position in the HTML. */
     record Section(int level, String id, String titleHtml, int start, int end) {
@@ -39,6 +41,12 @@ record Page(Path source, String target, String title, String html) {
     List<Section> sections() {
         return HEADING.matcher(html).results()
             .map(h -> new Section(Integer.parseInt(h.group(1)), h.group(2), h.group(3), h.start(), h.end()))
+            .toList();
+    }
+
+    /** Returns the titles of the boxes "Your turn", as headings below those of their steps. */
+    List<Section> tasks() {
+        return TASK.matcher(html).results().map(box -> new Section(3, box.group(1), box.group(2), box.start(), box.end()))
             .toList();
     }
 

@@ -69,12 +69,13 @@ record Sources(Path root, Course course) {
             .map(pages -> pages.get(0)).findFirst().orElse(source);
     }
 
-    /** Returns how long the lab of a chapter takes, if it has one. */
+    /** Returns how long the lab of a chapter takes, if it has one. For the small broker, that is task by task. */
     Optional<String> minutesOfLab(Course.Chapter chapter) {
         try {
             var yaml = LabSteps.yaml(root, chapter.folder());
+            var key = yaml.startsWith(root.resolve(LabSteps.OWN_BROKER)) ? "taskMinutes: " : "minutes: ";
             return !Files.exists(yaml) ? Optional.empty() : Files.readAllLines(yaml).stream()
-                .filter(line -> line.startsWith("minutes: ")).map(line -> line.substring("minutes: ".length())).findFirst();
+                .filter(line -> line.startsWith(key)).map(line -> line.substring(key.length())).findFirst();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,18 @@ class GuidedWayTest {
         assertThat(PIECES.all()).filteredOn(piece -> piece.isTask() && piece.lab() == labOf(chapter)).isNotEmpty()
             .allSatisfy(piece -> assertThat(unfolded).withFailMessage("%s needs a box and a folded answer", piece.name())
                 .contains("id=\"task-" + piece.name() + "\"").doesNotContain("id=\"answer-" + piece.name() + "\""));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chapters")
+    @DisplayName("list their tasks in the menu, and no heading of a guided way")
+    void menu(String chapter) throws IOException {
+        var html = Files.readString(SITE.resolve("chapters/" + chapter + ".html"));
+        var menu = html.substring(html.indexOf("<ul class=\"sections\""), html.indexOf("</nav>"));
+        var tasks = PIECES.tasks().stream().filter(task -> task.lab() == labOf(chapter)).map(task -> "task-" + task.name());
+
+        assertThat(Pattern.compile("href=\"#([^\"]+)").matcher(menu).results().map(link -> link.group(1)))
+            .filteredOn(anchor -> !html.contains("<h2 id=\"" + anchor + "\"")).isEqualTo(tasks.toList());
     }
 
     @Test
