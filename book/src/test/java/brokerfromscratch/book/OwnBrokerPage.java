@@ -1,36 +1,25 @@
 package brokerfromscratch.book;
 
-import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Runs the blocks of a chapter or deck from 31 to 38, as a reader does who has typed each piece above them. That changes the
- * learner's project and progress, so each such page gets its own copy of the repository.
+ * Runs the blocks of a chapter or deck from 31 to 38, each on the {@link ProjectOnPage project that its reader has}. That
+ * changes the learner's project and progress, so each such page gets its own copy of the repository.
  */
 final class OwnBrokerPage {
-    private static final Pattern PIECE = Pattern.compile("piece::([\\w-]+)\\[.*");
-    private static final String GUIDED_FENCE = "=====";
-
-    private final Path page;
     private final int lab;
-    private final List<String> lines;
-    private final Pieces pieces;
+    private final ProjectOnPage project;
     private final SandboxRepository sandbox;
 
     OwnBrokerPage(Path root, Path page, Path work) throws IOException {
-        this.page = page;
         this.lab = Integer.parseInt(page.getFileName().toString().substring(0, 2));
-        this.lines = Files.readAllLines(root.resolve(page));
-        this.pieces = Pieces.read(root.resolve(PieceBlocks.MODULE));
+        this.project = ProjectOnPage.read(root, page);
         this.sandbox = SandboxRepository.plainCopyOf(root, work);
     }
 
@@ -41,31 +30,13 @@ final class OwnBrokerPage {
     /** Returns what each command of these blocks prints. They are all of one kind. */
     List<List<String>> answers(List<Block> blocks) throws IOException, InterruptedException {
         var answers = new ArrayList<List<String>>();
-        var groups = blocks.stream().collect(Collectors.groupingBy(this::lastStopAbove, TreeMap::new, Collectors.toList()));
+        var groups = blocks.stream()
+            .collect(Collectors.groupingBy(block -> project.lastStopAbove(block.line()), TreeMap::new, Collectors.toList()));
         for (var group : groups.values()) {
-            sandbox.setOwnBroker(programAt(group.get(0)));
+            sandbox.setOwnBroker(project.at(group.get(0).line()));
             answers.addAll(group.get(0).kind() == Block.Kind.session ? Terminals.answers(sandbox, group) : inOneShell(group));
         }
         return answers;
-    }
-
-    /** Returns a line's index. The reader stops all programs at each piece, and at both ends of a guided way. */
-    private int lastStopAbove(Block block) {
-        return IntStream.range(0, block.line())
-            .filter(index -> lines.get(index).equals(GUIDED_FENCE) || PIECE.matcher(lines.get(index)).matches()).max().orElse(0);
-    }
-
-    private Map<String, String> programAt(Block block) {
-        if (page.startsWith("slides")) {                // a deck shows only some pieces, so it gets all of its lab
-            return pieces.programAfter(lab + 1, 0);
-        }
-        var last = lines.stream().limit(block.line()).map(PIECE::matcher).filter(line -> line.matches())
-            .map(line -> pieces.named(lab, line.group(1))).reduce((earlier, later) -> later);
-        if (last.isPresent() && !last.get().runs()) {
-            throw new IllegalStateException("%s: the piece above, %s, needs `runs: true` in pieces/%d.yaml"
-                .formatted(block.where(block.line()), last.get().name(), lab));
-        }
-        return last.map(pieces::programAfter).orElseGet(() -> pieces.programAfter(lab, 0));
     }
 
     private List<List<String>> inOneShell(List<Block> transcripts) throws IOException, InterruptedException {
