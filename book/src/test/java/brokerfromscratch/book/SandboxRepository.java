@@ -60,6 +60,11 @@ final class SandboxRepository {
         }
     }
 
+    /** Puts an answer in place of a learner's file. Both are relative to the repository. */
+    void setFile(String path, String answer) throws IOException {
+        Files.copy(root.resolve(answer), root.resolve(path), StandardCopyOption.REPLACE_EXISTING);
+    }
+
     private static void copy(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override

@@ -27,10 +27,12 @@ import picocli.CommandLine.Parameters;
     "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic); "
         + "help() lists them all.",
     "With a lab number, it uses your code as soon as it compiles, even while a step is red.",
-    "With a lab from 31 to 38, it starts an empty small broker built from your code, and the commands connect to it.",
+    "With a lab from 31 to 38, it starts an empty small broker built from your code, and the commands connect to it. "
+        + "It also has your word count from lab 12.",
     "It can also read from a pipe: cat labs/02-segments/explore.jsh | ./lab jshell 02"})
 public final class JShellCommand implements Callable<Integer> {
     private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
+    private static final String WORD_COUNT = "12";
 
     @Parameters(arity = "0..1", paramLabel = "NN",
         description = "A lab number, for example 02 (default: only finished layers).")
@@ -75,7 +77,8 @@ public final class JShellCommand implements Callable<Integer> {
         var repository = choice.repository();
         var work = Files.createTempDirectory(Files.createDirectories(repository.root().resolve("target/lab")), "jshell-own-");
         try {
-            var options = options(Layers.classPath(repository), startup(repository, null, work));
+            var wordCount = Course.of(repository).lab(WORD_COUNT).layerFor("jshell");
+            var options = options(classPathWith(wordCount, work), startup(repository, wordCount, work));
             choice.sources().ifPresent(sources -> options.addAll(
                 List.of("-R-Dlab.own.sources=" + sources.folder(), "-R-Dlab.own.checksum=" + sources.checksum())));
             options.addAll(List.of("-R-Dlab.own.classpath=" + choice.compile(work), "-R-Dlab.own.brokers=" + choice.nodes(),
@@ -85,6 +88,19 @@ public final class JShellCommand implements Callable<Integer> {
         } finally {
             Folders.deleteIfPossible(work);
         }
+    }
+
+    /** Puts the learner's word count first, if they have written any of it, so that it can run on their own broker. */
+    private List<Path> classPathWith(LayerLab wordCount, Path work) {
+        if (finished || !wordCount.exists()) {
+            return Layers.classPath(wordCount.repository());
+        }
+        var mine = LearnerCode.ofCopy(wordCount, wordCount.sourceRoot(), step -> true, work.resolve("word-count"));
+        mine.problems().forEach(line -> Terminal.ofThisProcess().say("%s", line));
+        if (mine.hasAny()) {
+            Terminal.ofThisProcess().say("Yours in %s: %s", wordCount.folder(), String.join(", ", mine.names()));
+        }
+        return mine.classPath();
     }
 
     private int open(Repository repository, List<String> options) throws Exception {
