@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asciidoctor.ast.Document;
@@ -15,13 +18,16 @@ import org.asciidoctor.extension.Treeprocessor;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Ends a chapter with a box that names the next stop on each of its routes, from {@code course.yaml}. The site gets the box
- * from this extension, and the {@link Manuscript} appends {@link #after} to its copy of a chapter.
+ * Ends a page with a box that names the next stop on each of its routes, from {@code course.yaml}. The stops include what a
+ * route offers after its end. The site gets the box from this extension, and the {@link Manuscript} appends {@link #after} to
+ * its copy of a page.
  */
 final class Signposts extends Treeprocessor {
     private static final String COURSE = "labs/tools/lab-command/src/main/resources/brokerfromscratch/lab/course/course.yaml";
-    private static final Path CHAPTERS = Path.of("book", "chapters");
-    private static final String OPENS_A_PAGE = "book ";
+    private static final Path BOOK = Path.of("book");
+    private static final Path CHAPTERS = BOOK.resolve("chapters");
+    /** A command that leads to a page. The group is a chapter's number or another page's name. */
+    private static final Pattern OPENS_A_PAGE = Pattern.compile("(?:book|start) (.+)");
 
     private final Path root;
 
@@ -31,7 +37,8 @@ final class Signposts extends Treeprocessor {
 
     @Override
     public Document process(Document document) {
-        var box = document.getAttribute("docfile") instanceof String file ? after(Path.of(file)) : "";
+        var box = document.getAttribute("docfile") instanceof String file
+            ? after(root.toAbsolutePath().relativize(Path.of(file))) : "";
         if (!box.isEmpty()) {
             var last = document.getBlocks().get(document.getBlocks().size() - 1);
             parseContent(last instanceof Section ? last : document, box.strip().lines().toList());
@@ -39,15 +46,14 @@ final class Signposts extends Treeprocessor {
         return document;
     }
 
-    /** Returns the box as AsciiDoc. It is empty unless the page is a chapter on some route. */
+    /** Returns the box as AsciiDoc. It is empty unless the page, which is relative to the repository, is on some route. */
     String after(Path page) {
-        if (!page.getParent().endsWith(CHAPTERS) || !Files.exists(root.resolve(COURSE))) {
+        if (!page.startsWith(BOOK) || !Files.exists(root.resolve(COURSE))) {
             return "";
         }
-        var number = page.getFileName().toString().substring(0, 2);
         Map<?, ?> course = new Yaml().load(text(root.resolve(COURSE)));
-        var ways = entries(course.get("routes")).filter(route -> stops(route).contains(number))
-            .map(route -> "*On %s*, %s".formatted(route.get("title"), wayOn(route, number))).collect(Collectors.joining("\n\n"));
+        var ways = entries(course.get("routes")).flatMap(route -> Stream.concat(on(route, page), afterItsEnd(route, page)))
+            .collect(Collectors.joining("\n\n"));
         return ways.isEmpty() ? "" : "\n\n.Where your route goes next\n****\n" + ways + "\n****\n";
     }
 
@@ -58,33 +64,52 @@ final class Signposts extends Treeprocessor {
             .filter(Objects::nonNull).map(Object::toString).toList();
     }
 
-    private String wayOn(Map<?, ?> route, String number) {
-        var stops = stops(route);
-        var next = stops.indexOf(number) + 1;
-        if (next < stops.size()) {
-            return "go on with %s.".formatted(link(chapter(stops.get(next))));
+    private Stream<String> on(Map<?, ?> route, Path page) {
+        var stops = stops(route).stream().map(this::pageNamed).toList();
+        if (!stops.contains(page)) {
+            return Stream.empty();
         }
-        var offers = entries(route.get("then")).map(this::offer).collect(Collectors.joining(" and "));
+        var next = stops.indexOf(page) + 1;
+        return Stream.of("*On %s*, %s".formatted(route.get("title"),
+            next < stops.size() ? "go on with %s.".formatted(link(stops.get(next), page)) : finale(route, page)));
+    }
+
+    private String finale(Map<?, ?> route, Path page) {
+        var offers = entries(route.get("then")).map(offer -> offer(offer, page)).collect(Collectors.joining(", then "));
         return "this was the last lab. In its finale, %s: `./lab %s`. After that, go on with %s.".formatted(route.get("shows"),
             route.get("end"), offers.isEmpty() ? "xref:../index.adoc#routes[another route]" : offers);
     }
 
-    private String offer(Map<?, ?> offer) {
-        var command = offer.get("command").toString();
-        return command.startsWith(OPENS_A_PAGE) ? link("../" + command.substring(OPENS_A_PAGE.length()) + ".adoc")
-            : "%s: `./lab %s`".formatted(offer.get("purpose"), command);
+    private Stream<String> afterItsEnd(Map<?, ?> route, Path page) {
+        return entries(route.get("then")).dropWhile(offer -> pageOf(offer).filter(page::equals).isEmpty()).skip(1).limit(1)
+            .map(next -> "*After %s*, go on with %s.".formatted(route.get("title"), offer(next, page)));
     }
 
-    /** @param page relative to the chapters */
-    private String link(String page) {
-        var title = text(root.resolve(CHAPTERS).resolve(page)).lines().filter(line -> line.startsWith("= ")).findFirst();
-        return "xref:%s[%s]".formatted(page, title.orElseThrow().substring(2).replaceFirst("^(\\d\\d) ", "chapter $1, "));
+    private String offer(Map<?, ?> offer, Path from) {
+        return pageOf(offer).map(page -> link(page, from))
+            .orElseGet(() -> "%s: `./lab %s`".formatted(offer.get("purpose"), offer.get("command")));
     }
 
-    private String chapter(String number) {
+    private Optional<Path> pageOf(Map<?, ?> offer) {
+        return Optional.of(OPENS_A_PAGE.matcher(offer.get("command").toString())).filter(Matcher::matches)
+            .map(command -> pageNamed(command.group(1)));
+    }
+
+    private String link(Path page, Path from) {
+        var title = text(root.resolve(page)).lines().filter(line -> line.startsWith("= ")).findFirst().orElseThrow();
+        return "xref:%s[%s]".formatted(Sources.slashes(from.getParent().relativize(page)),
+            title.substring(2).replaceFirst("^(\\d\\d) ", "chapter $1, "));
+    }
+
+    /** @param name a chapter's number, or the name of another page without its extension */
+    private Path pageNamed(String name) {
+        if (!name.matches("\\d\\d")) {
+            return BOOK.resolve(name + ".adoc");
+        }
         try (var files = Files.list(root.resolve(CHAPTERS))) {
-            return files.map(file -> file.getFileName().toString()).filter(name -> name.matches(number + "-.*\\.adoc"))
-                .findFirst().orElseThrow(() -> new IOException(COURSE + " names chapter " + number + ", which does not exist"));
+            return files.map(file -> file.getFileName().toString()).filter(file -> file.matches(name + "-.*\\.adoc")).findFirst()
+                .map(CHAPTERS::resolve)
+                .orElseThrow(() -> new IOException(COURSE + " names chapter " + name + ", which does not exist"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -29,7 +29,8 @@ class RoutesTest {
         var inOrder = COURSE.routes().stream().sorted(Comparator.comparing(route -> !route.isFromScratch())).toList();
 
         assertThat(routes).zipSatisfy(inOrder, (entry, route) -> {
-            assertThat(found("xref:chapters/(\\d\\d)", entry)).isEqualTo(route.stops());
+            assertThat(found("xref:chapters/(\\d\\d)", entry))
+                .isEqualTo(Stream.concat(route.stops().stream(), laterChapters(route)).toList());
             assertThat(entry).contains(route.name(), "`./lab " + route.end() + "`");
         });
     }
@@ -71,6 +72,22 @@ class RoutesTest {
     }
 
     @Test
+    @DisplayName("lead on after the exam in one order: in chapter 38's ending, in its signpost, and from page to page")
+    void afterTheExam() throws IOException {
+        var pages = List.of("12-word-count.adoc", "19-high-availability.adoc", "own-broker-on-kubernetes.adoc",
+            "26-kubernetes.adoc", "./lab --route short");
+
+        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages);
+        assertThat(signposts("38-own-failures.adoc")).containsSubsequence(pages);
+        for (int i = 1; i < pages.size(); i++) {
+            var name = pages.get(i - 1);
+            var page = Path.of("book", Character.isDigit(name.charAt(0)) ? "chapters" : "", name);
+            assertThat(new Signposts(ROOT).after(page).lines()).filteredOn(line -> line.contains("the route from scratch"))
+                .singleElement().asString().contains(pages.get(i));
+        }
+    }
+
+    @Test
     @DisplayName("agree with the timetables for instructors")
     void timetables() throws IOException {
         var term = section("teaching.adoc", "A term of sixteen weeks");
@@ -82,6 +99,10 @@ class RoutesTest {
         assertThat(found("(?m)^\\|\\d+ \\|(\\d\\d) ", term)).containsSubsequence(SHORT.labs());
         assertThat(COURSE.routes()).filteredOn(route -> !route.isFromScratch())
             .allSatisfy(route -> assertThat(found("(\\d\\d) [a-zA-Z]", term)).containsAll(route.labs()));
+    }
+
+    private static Stream<String> laterChapters(Route route) {
+        return route.then().stream().flatMap(offer -> found(" (\\d\\d)$", offer.command()).stream());
     }
 
     private static String signposts(String chapter) {

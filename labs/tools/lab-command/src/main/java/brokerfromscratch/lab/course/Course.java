@@ -169,7 +169,8 @@ public final class Course {
 
     /** Returns the lab to start when none is in progress. Part VIII follows a route. */
     public String recommended(Progress progress) {
-        var onRoute = route(progress).flatMap(route -> firstOpen(route.labs(), "", progress).or(() -> afterRoute(progress)));
+        var onRoute = route(progress).flatMap(route -> firstOpen(route.labs(), "", progress).or(() -> afterRoute(progress))
+            .or(() -> firstOpen(route.laterLabs(), "", progress)));
         return onRoute.or(() -> firstOpen(numbers(labs()), "", progress)).orElse(FIRST_LAB);
     }
 
@@ -180,7 +181,8 @@ public final class Course {
 
     /**
      * Returns the next lab that is not finished: on the learner's route, or else in the order of the course. Part VIII is never
-     * interrupted. Empty if the route's end comes next: {@code done} has completed the route, or only its finale is left.
+     * interrupted. Empty if the route's end comes next: {@code done} has completed the route, the route offers it after its
+     * end, or only its finale is left.
      */
     public Optional<String> next(String done, Progress progress) {
         var own = numbers(ownBrokerLabs);
@@ -189,7 +191,8 @@ public final class Course {
             .or(() -> firstOpen(route, done, progress));
         var isFinaleLeft = route(progress).filter(chosen -> chosen.isFinished(progress) && !progress.isFinalePassed(chosen))
             .isPresent();
-        return route.contains(done) || isFinaleLeft ? onRoute : onRoute.or(() -> firstOpen(numbers(labs()), done, progress));
+        var isOfRoute = route.contains(done) || route(progress).filter(chosen -> chosen.laterLabs().contains(done)).isPresent();
+        return isOfRoute || isFinaleLeft ? onRoute : onRoute.or(() -> firstOpen(numbers(labs()), done, progress));
     }
 
     /** Searches after {@code done}, and then among the labs that the learner has left out. */

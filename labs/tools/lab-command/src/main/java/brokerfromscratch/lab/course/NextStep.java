@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * @param ofTasks returns the advice for a learner who does this lab task by task
  */
 public record NextStep(LearnerContext context, Function<CourseLab, Optional<String>> ofTasks) {
-    private static final Pattern COMMAND = Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| \\w+(?:-\\w+)+| \\.\\./\\S+)+");
+    private static final Pattern COMMAND =
+        Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| short| \\w+(?:-\\w+)+| \\.\\./\\S+)+");
 
     public NextStep(LearnerContext context) {
         this(context, lab -> Optional.empty());
@@ -71,12 +72,12 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
                 : " That completes %s. Now its finale: %s".formatted(route.title(), LearnerContext.type(route.end())));
     }
 
-    /** One offer fits the screen. The folder's name comes last, so that no full stop seems to belong to it. */
-    private static String afterFinale(Route route) {
-        var offers = route.then().stream().limit(1)
-            .map(offer -> " Try %s: %s.".formatted(offer.purpose(), LearnerContext.type(offer.command())));
+    /** The folder's name comes last, so that no full stop seems to belong to it. */
+    private String afterFinale(Route route) {
+        var offers = new RouteEnd(context, route).nextOffers().stream()
+            .map(offer -> offer.purpose() + ": " + LearnerContext.type(offer.command())).collect(Collectors.joining(", then "));
         return " You have finished %s.%s To show your work: %s"
-            .formatted(route.title(), offers.collect(Collectors.joining()), LearnerContext.type(RouteEnd.PUBLISH));
+            .formatted(route.title(), offers.isEmpty() ? "" : " Try " + offers + ".", LearnerContext.type(RouteEnd.PUBLISH));
     }
 
     /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */

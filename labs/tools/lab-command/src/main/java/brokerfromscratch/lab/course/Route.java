@@ -15,13 +15,18 @@ import java.util.stream.Stream;
  * @param chapters the chapters without a lab, by the lab that each comes before. Nothing checks them, so none can be open
  * @param end      the words of the command that follows the last lab
  * @param shows    what that command does
- * @param then     what only this route offers after its end
+ * @param then     what this route offers after its end, in order
  * @param earlierLabs its labs in an earlier release; empty if they were the same
  */
 public record Route(String name, String title, List<String> labs, Map<String, String> chapters, String end, String shows,
         List<Offer> then, List<String> earlierLabs) {
     /** Something to do next: the words of a command, and what it is for. */
-    public record Offer(String command, String purpose) {}
+    public record Offer(String command, String purpose) {
+        /** Returns the lab that the command starts; empty for a page or any other command. */
+        public Optional<String> lab() {
+            return Optional.of(command).filter(words -> words.startsWith("start ")).map(words -> words.split(" ")[1]);
+        }
+    }
 
     public Route {
         chapters = Objects.requireNonNullElse(chapters, Map.of());
@@ -51,6 +56,11 @@ public record Route(String name, String title, List<String> labs, Map<String, St
     /** Returns the numbers of its labs and chapters, in their order. */
     public List<String> stops() {
         return labs.stream().flatMap(lab -> Stream.of(chapters.get(lab), lab)).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns the labs that it offers after its end. They don't count towards finishing it. */
+    public List<String> laterLabs() {
+        return then.stream().flatMap(offer -> offer.lab().stream()).toList();
     }
 
     /** True for the route that builds the small broker, and ends with its examination. */

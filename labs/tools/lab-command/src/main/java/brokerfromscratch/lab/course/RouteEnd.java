@@ -19,6 +19,38 @@ public record RouteEnd(LearnerContext context, Route route) {
         return offers;
     }
 
+    /**
+     * Returns the offers to take next. Nothing records that a page was read, so pages come together with the lab after them.
+     * If no lab follows, it is just one offer.
+     */
+    public List<Offer> nextOffers() {
+        var open = openOffers();
+        var firstLab = open.stream().filter(offer -> offer.lab().isPresent()).findFirst();
+        return open.stream().limit(firstLab.map(open::indexOf).orElse(0) + 1L).toList();
+    }
+
+    /** Returns true if the offer is a lab or a route that the learner has finished. */
+    public boolean isDone(Offer offer) {
+        var progress = context.progress();
+        return offer.lab().filter(lab -> progress.lab(lab).isFinished()).isPresent() || context.course().routes().stream()
+            .anyMatch(other -> offerOf(other).command().equals(offer.command()) && progress.isFinalePassed(other));
+    }
+
+    private List<Offer> openOffers() {
+        return route.then().stream().filter(offer -> !isDone(offer) && !isPassedOver(offer)).toList();
+    }
+
+    /** A page is behind the learner once they have begun the lab after it. */
+    private boolean isPassedOver(Offer offer) {
+        var labAfter = route.then().stream().dropWhile(each -> !each.equals(offer)).flatMap(each -> each.lab().stream());
+        return offer.lab().isEmpty()
+            && labAfter.limit(1).map(context.progress()::lab).anyMatch(lab -> lab.isStarted() || lab.isFinished());
+    }
+
+    private static Offer offerOf(Route other) {
+        return new Offer("--route " + other.name(), other.title());
+    }
+
     /** Returns the last lines of a finale that has passed. Call {@link Progress#finalePassed} first. */
     public List<String> advice() {
         var progress = context.progress();
@@ -42,9 +74,8 @@ public record RouteEnd(LearnerContext context, Route route) {
 
     private List<Offer> allOffers() {
         var offers = new ArrayList<>(List.of(new Offer(PUBLISH, "a folder that shows your work")));
-        offers.addAll(route.then());
-        context.course().routes().stream().filter(other -> !context.progress().isFinalePassed(other))
-            .forEach(other -> offers.add(new Offer("--route " + other.name(), other.title())));
-        return offers;
+        offers.addAll(openOffers());
+        context.course().routes().stream().map(RouteEnd::offerOf).filter(other -> !isDone(other)).forEach(offers::add);
+        return offers.stream().distinct().toList();
     }
 }

@@ -83,14 +83,22 @@ public final class CourseOverview {
         context.terminal().say("You are on %s: %d of %d evenings done.", route.title(), done, route.labs().size());
         var here = progress.current().filter(lab -> !progress.lab(lab).isFinished())
             .or(() -> context.course().next(progress.current().orElse(""), progress)).filter(lab -> !route.isFinished(progress));
+        var needsRoom = route.isFromScratch() && route.isFinished(progress);        // for what follows its exam
         route.labs().stream().map(context.course()::lab).filter(CourseLab::exists)
+            .filter(lab -> !needsRoom || !state(lab, context).equals("done"))
             .forEach(lab -> show(lab, here.filter(lab.lab()::equals).isPresent(), route, context));
         var isPassed = progress.isFinalePassed(route);
         context.terminal().say("%s %-21s %s%s", route.isFinished(progress) && !isPassed ? "->" : "  ", "the finale",
             isPassed ? "done; to repeat it: " : begun(route, context), LearnerContext.type(route.end()));
+        showOffers(new RouteEnd(context, route), isPassed && route.isFromScratch(), context);
+    }
+
+    private static void showOffers(RouteEnd end, boolean marksNext, LearnerContext context) {
+        var next = end.nextOffers().stream().findFirst().filter(any -> marksNext);
         var label = "and after it";
-        for (var offer : new RouteEnd(context, route).offers()) {
-            context.terminal().say("   %-21s %s: %s", label, offer.purpose(), LearnerContext.type(offer.command()));
+        for (var offer : end.offers()) {
+            context.terminal().say("%s %-21s %s: %s", next.equals(Optional.of(offer)) ? "->" : "  ", label, offer.purpose(),
+                end.isDone(offer) ? "done" : LearnerContext.type(offer.command()));
             label = "";
         }
     }

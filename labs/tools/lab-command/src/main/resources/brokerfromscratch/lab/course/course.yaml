@@ -1,6 +1,6 @@
 # The routes through the course; the first one is the default. Tests compare the book and the timetables with them.
 # `end` is the command that follows the last lab, and `shows` says what it does. `chapters` puts a chapter without a lab
-# before a lab, and `then` lists what the route offers after its end. `earlierLabs` are those that it had in release 7.
+# before a lab, and `then` lists what follows its end, in order. `earlierLabs` are those that it had in release 7.
 routes:
 - name: short
   title: the short route
@@ -29,8 +29,11 @@ routes:
   end: check 38 --exam
   shows: the exam kills, pauses and cuts off the nodes of your small broker
   then:
-    - {command: book own-broker-on-kubernetes, purpose: a real deployment}
-    - {command: start 02, purpose: "Kafka's design in labs 02, 13 and 15"}
+    - {command: start 12, purpose: word count}
+    - {command: book 19, purpose: high availability}
+    - {command: book own-broker-on-kubernetes, purpose: Kubernetes}
+    - {command: start 26, purpose: the Kubernetes lab}
+    - {command: --route short, purpose: the short route}
 
 # The whole course, in teaching order. A lab that exists says more of itself in labs/NN-name/lab.yaml.
 # Each one under `labs` is a LayerLab, and each one under `ownBroker` is an OwnBrokerLab.
@@ -53,7 +56,7 @@ parts:
     - {lab: "09", name: offsets, packageName: minibroker.offset, learn: commits are records; a coordinator fails over by replay}
     - {lab: "10", name: clients, packageName: workbook.clients, learn: "batching, retries, commit strategies, offsets in a database"}
     - {lab: "11", name: compaction, packageName: minibroker.compaction, learn: "the last record per key, tombstones, a crash-safe swap"}
-    - {lab: "12", name: word-count, packageName: wordcount, learn: Kafka Streams counts words on your broker}
+    - {lab: "12", name: word-count, packageName: wordcount, learn: your Kafka Streams program counts words}
 - title: IV. A cluster
   labs:
     - {lab: "13", name: replication, packageName: minibroker.replication, learn: "follower fetch, in-sync replicas, high watermark, acks=all"}

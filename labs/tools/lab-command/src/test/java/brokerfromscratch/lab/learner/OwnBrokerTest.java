@@ -245,10 +245,11 @@ class OwnBrokerTest {
 
         context.course().ownBrokerLabs().forEach(lab -> course.finish(lab.lab()));
         assertThat(course.firstScreen()).contains("-> the finale", "lab check 38 --exam");
+        assertThat(course.firstScreen().lines()).hasSizeLessThan(24);
 
         ProgressUpdate.examinationPassed(context);
-        assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").doesNotContain("->")
-            .containsSubsequence("lab book own-broker-on-kubernetes", "labs 02, 13 and 15", "lab start 02");
+        assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").containsSubsequence("-> and after it",
+            "lab start 12", "lab book 19", "lab book own-broker-on-kubernetes", "lab start 26", "lab --route short");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 

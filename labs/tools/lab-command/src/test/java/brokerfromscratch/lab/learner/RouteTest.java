@@ -231,11 +231,62 @@ class RouteTest {
     }
 
     @Test
+    @DisplayName("from scratch leads on after its exam: to word count, high availability, Kubernetes and the short route")
+    void afterTheExam() throws IOException {
+        passTheExam();
+        assertThat(nextOffer()).endsWith("lab start 12");
+        assertThat(course.recommended(learner.progress())).isEqualTo("12");
+
+        finish("12");
+        assertThat(nextOffer()).endsWith("lab book 19");
+        assertThat(learner.firstScreen().replaceAll("\\s+", " ")).contains("word count: done").doesNotContain("lab start 13")
+            .containsSubsequence("Try high availability", "then Kubernetes", "then the Kubernetes lab");
+
+        learner.progress().started("26");
+        assertThat(nextOffer()).endsWith("lab start 26");
+
+        finish("26");
+        assertThat(nextOffer()).endsWith("lab --route short");
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the route from scratch. Try the short");
+    }
+
+    @Test
+    @DisplayName("from scratch offers nothing after its exam that is done already, and nothing twice")
+    void doneBeforeTheExam() throws IOException {
+        finish("12", "02", "06", "07", "13", "17", "20");
+        learner.progress().finalePassed("demo --mine --brokers 3");
+        passTheExam();
+        var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
+
+        var advice = new RouteEnd(context, course.route(learner.progress()).orElseThrow()).advice();
+
+        assertThat(advice).doesNotHaveDuplicates().first().isEqualTo("This is the end of the route from scratch.");
+        assertThat(String.join("\n", advice)).contains("lab book 19", "lab start 26").doesNotContain("start 12", "route short");
+    }
+
+    @Test
     @DisplayName("of a later release is read as the whole course")
     void unknown() {
         learner.progress().routeChosen("scenic");
 
         assertThat(course.recommended(learner.progress())).isEqualTo("00");
+    }
+
+    private void passTheExam() throws IOException {
+        learner.progress().routeChosen("scratch");
+        for (var lab : course.ownBrokerLabs()) {
+            learner.write("labs/31-38-own-broker/steps/" + lab.folder() + ".yaml",
+                Files.readString(root.resolve("labs/02-segments/lab.yaml")).replace("\"02\"", '"' + lab.lab() + '"'));
+            finish(lab.lab());
+        }
+        learner.progress().finalePassed("check 38 --exam");
+    }
+
+    /** Returns the marked line of the first screen, which must fit into a terminal. */
+    private String nextOffer() {
+        var lines = learner.firstScreen().lines().toList();
+        assertThat(lines).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+        return String.join("\n", lines.stream().filter(line -> line.startsWith("->")).toList());
     }
 
     private void load(String sample) throws IOException {
