@@ -23,7 +23,11 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
     public String asParagraph() {
         var first = context.course().forNewcomer(context.progress()).isPresent() ? Course.firstStep()
             : Course.howToBegin(context.course().recommended(context.progress()));
-        var sentence = context.progress().isNew() ? "To begin, " + first + "." : inOneLine();
+        return wrapped(context.progress().isNew() ? "To begin, " + first + "." : inOneLine());
+    }
+
+    /** Breaks any advice in the same way. */
+    public static String wrapped(String sentence) {
         var unbroken = COMMAND.matcher(sentence).replaceAll(command -> command.group().replace(' ', Paragraph.NO_BREAK));
         return Paragraph.indented("", unbroken);
     }

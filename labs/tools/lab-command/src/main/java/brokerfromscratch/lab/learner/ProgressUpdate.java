@@ -56,7 +56,7 @@ final class ProgressUpdate {
             var next = new NextStep(context).after(report.lab().lab());
             terminal.say("The lab is done. Read the end of its chapter: %s",
                 LearnerContext.type("book", report.lab().lab()));
-            next.strip().lines().forEach(line -> terminal.say("%s", line));
+            NextStep.wrapped(next.strip()).lines().forEach(line -> terminal.say("%s", line));
         }
     }
 }
