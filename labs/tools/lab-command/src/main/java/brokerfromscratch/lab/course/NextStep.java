@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * @param ofTasks returns the advice for a learner who does this lab task by task
  */
 public record NextStep(LearnerContext context, Function<CourseLab, Optional<String>> ofTasks) {
-    private static final Pattern COMMAND = Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| \\w+(?:-\\w+)+| \\.\\./\\S+)+");
+    private static final Pattern COMMAND =
+        Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| short| \\w+(?:-\\w+)+| \\.\\./\\S+)+");
 
     public NextStep(LearnerContext context) {
         this(context, lab -> Optional.empty());
@@ -22,7 +23,11 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
     public String asParagraph() {
         var first = context.course().forNewcomer(context.progress()).isPresent() ? Course.firstStep()
             : Course.howToBegin(context.course().recommended(context.progress()));
-        var sentence = context.progress().isNew() ? "To begin, " + first + "." : inOneLine();
+        return wrapped(context.progress().isNew() ? "To begin, " + first + "." : inOneLine());
+    }
+
+    /** Breaks any advice in the same way. */
+    public static String wrapped(String sentence) {
         var unbroken = COMMAND.matcher(sentence).replaceAll(command -> command.group().replace(' ', Paragraph.NO_BREAK));
         return Paragraph.indented("", unbroken);
     }
@@ -71,12 +76,12 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
                 : " That completes %s. Now its finale: %s".formatted(route.title(), LearnerContext.type(route.end())));
     }
 
-    /** One offer fits the screen. The folder's name comes last, so that no full stop seems to belong to it. */
-    private static String afterFinale(Route route) {
-        var offers = route.then().stream().limit(1)
-            .map(offer -> " Try %s: %s.".formatted(offer.purpose(), LearnerContext.type(offer.command())));
+    /** The folder's name comes last, so that no full stop seems to belong to it. */
+    private String afterFinale(Route route) {
+        var offers = new RouteEnd(context, route).nextOffers().stream()
+            .map(offer -> offer.purpose() + ": " + LearnerContext.type(offer.command())).collect(Collectors.joining(", then "));
         return " You have finished %s.%s To show your work: %s"
-            .formatted(route.title(), offers.collect(Collectors.joining()), LearnerContext.type(RouteEnd.PUBLISH));
+            .formatted(route.title(), offers.isEmpty() ? "" : " Try " + offers + ".", LearnerContext.type(RouteEnd.PUBLISH));
     }
 
     /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */
