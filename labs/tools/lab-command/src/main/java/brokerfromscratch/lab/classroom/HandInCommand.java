@@ -101,6 +101,9 @@ public final class HandInCommand implements Callable<Integer> {
             tasks.forEach(task -> terminal.say("  %-15s  %s.%d  %s%s", task.state().inWords(), task.lab(), task.step(),
                 task.method(), task.remark().isEmpty() ? "" : ": " + task.remark()));
         }
+        tasks.stream().filter(task -> task.state() == TaskResult.State.FILLED_IN_BY_US).findFirst().ifPresent(task ->
+            terminal.say("A task that we filled in isn't solved, even if you change it. To write one yourself:%n  %s",
+                LearnerContext.type("start --stub", task.method())));
         return sheet.withTasks(given, tasks);
     }
 

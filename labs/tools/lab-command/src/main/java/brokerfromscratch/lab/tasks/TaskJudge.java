@@ -6,6 +6,7 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ReaderProject;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
@@ -16,9 +17,15 @@ import brokerfromscratch.lab.tasks.TaskResult.State;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +37,7 @@ public final class TaskJudge {
     private final Path work;
     private final List<Piece> tasks;
     private final Map<String, TaskResult> tested = new HashMap<>();         // by id
+    private final Set<String> broken = new HashSet<>();                     // paths of the files that ours stand in for
     private ReaderProject project;                                          // null if the sources exceed our limits
     private String whyUnread;
 
@@ -60,11 +68,15 @@ public final class TaskJudge {
      */
     public boolean test() throws IOException {
         try {
-            solvedOf(project == null ? List.of() : matching(tasks, task -> project.state(task) == TaskState.READERS));
+            solvedOf(project == null ? List.of() : matching(tasks, this::isReaders));
             return true;
         } catch (NotJudged e) {
             return false;
         }
+    }
+
+    private boolean isReaders(Piece task) {
+        return project.state(task) == TaskState.READERS && project.given(task) != Given.ANSWER;
     }
 
     /** Tests some of the reader's answers, and returns those that pass. */
@@ -78,28 +90,46 @@ public final class TaskJudge {
     }
 
     private void test(RulesRun tests, List<Piece> written) throws IOException {
-        var open = matching(lab.pieces().tasks(), task -> project.state(task) == TaskState.OPEN);
-        var first = run(tests, written, open);
-        if (first.compiles()) {
-            enter(tests, first, open);
-            return;
-        }
-        var error = String.join("\n", first.compileError());
-        for (var suspect : matching(written, task -> error.contains(task.file()))) {
-            var replaced = Stream.concat(open.stream(), Stream.of(suspect)).toList();
-            var without = run(tests, matching(written, task -> task != suspect), replaced);
-            if (without.compiles()) {
-                tested.put(suspect.id(), TaskResult.of(suspect, State.FAILING, "it does not compile"));
-                enter(tests, without, replaced);
+        var untested = matching(lab.pieces().tasks(), task -> !written.contains(task) && switch (project.state(task)) {
+            case OPEN -> true;
+            case READERS -> !isReaders(task) || !tasks.contains(task);
+            case OURS, ABSENT -> false;
+        });
+        // Our answers may need something that the reader has deleted, so the second attempt does without them.
+        for (var replaced : new LinkedHashSet<>(List.of(untested, List.<Piece>of()))) {
+            var report = run(tests, written, replaced);
+            if (report.compiles()) {
+                enter(tests, report, replaced);
                 return;
             }
         }
-        var unchanged = open.isEmpty() ? first : run(tests, written, List.of());    // our answer may need what was deleted
-        if (unchanged.compiles()) {
-            enter(tests, unchanged, List.of());
-        } else {
-            written.forEach(task -> tested.put(task.id(), TaskResult.of(task, State.NOT_TESTED, "the project does not compile")));
+        testDespiteErrors(tests, written);
+    }
+
+    /** Finds the files that don't compile even with our answers, and then tests each answer in the other files alone. */
+    private void testDespiteErrors(RulesRun tests, List<Piece> written) throws IOException {
+        var all = lab.pieces().tasks();
+        var withOurs = run(tests, List.of(), all);
+        while (!withOurs.compiles() && fileOfError(withOurs).filter(broken::add).isPresent()) {
+            withOurs = run(tests, List.of(), all);
         }
+        for (var task : written) {
+            var alone = !withOurs.compiles() || broken.contains(task.path()) ? null
+                : run(tests, List.of(task), matching(all, other -> other != task));
+            if (alone != null && alone.compiles()) {
+                tested.put(task.id(), resultOf(alone.of(task)));
+            } else if (alone != null && broken.isEmpty()) {
+                tested.put(task.id(), TaskResult.of(task, State.FAILING, "it does not compile"));
+            } else {
+                tested.put(task.id(), TaskResult.of(task, State.NOT_TESTED, "the project does not compile"));
+            }
+        }
+    }
+
+    private Optional<String> fileOfError(RulesReport report) {
+        return Pattern.compile("[\\p{L}\\w$]+\\.java").matcher(String.join("\n", report.compileError())).results()
+            .flatMap(name -> project.files().keySet().stream().filter(path -> ("/" + path).endsWith("/" + name.group())))
+            .findFirst();
     }
 
     /** One wrong answer can fail the tests of several tasks, so each of those is tested again without the others. */
@@ -115,15 +145,17 @@ public final class TaskJudge {
     }
 
     private RulesReport run(RulesRun tests, List<Piece> toTest, List<Piece> replaced) throws IOException {
-        return tests.ofTasks(Folders.fill(work.resolve("project/src/main/java"), project.with(Given.ANSWER, replaced)), toTest);
+        var files = new TreeMap<>(project.with(Given.ANSWER, replaced));
+        var step = project.position().step();
+        broken.forEach(path -> files.compute(path, (any, text) -> lab.pieces().programAfter(step.lab(), step.step()).get(path)));
+        return tests.ofTasks(Folders.fill(work.resolve("project/src/main/java"), files), toTest);
     }
 
     private TaskResult resultOf(Verdict verdict) {
         var task = verdict.task();
         var test = verdict.decisive();
         return switch (verdict.kind()) {
-            case PASSED -> TaskResult.of(task, State.SOLVED,
-                project.given(task) == Given.ANSWER ? "began as the course's answer" : "");
+            case PASSED -> TaskResult.of(task, State.SOLVED, "");
             case FAILED -> TaskResult.of(task, State.FAILING, "fails \"" + test.title() + "\"");
             case OPEN -> TaskResult.of(task, State.OPEN, "");
             case NEEDS_TASK -> TaskResult.of(task, State.NOT_TESTED, "its test needs " + Verdict.titleOf(test.stub()));
@@ -136,21 +168,34 @@ public final class TaskJudge {
         if (project == null) {
             return tasks.stream().map(task -> TaskResult.of(task, State.NOT_FOUND, whyUnread)).toList();
         }
-        var followsBook = !project.position().step().equals(Stop.BEGINNING) || !project.hasOwnCode();
+        var hasOwnDesign = hasOwnDesign();
         return tasks.stream().map(task -> switch (project.state(task)) {
-            case READERS -> tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, "its test did not finish"));
+            case READERS -> !isReaders(task) ? TaskResult.of(task, State.FILLED_IN_BY_US, TaskResult.CHANGED)
+                : tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, "its test did not finish"));
             case OURS -> TaskResult.of(task, State.FILLED_IN_BY_US,
                 project.given(task) != null ? "" : "the same code as in the book; it may have been typed");
             case OPEN -> TaskResult.of(task, State.OPEN, "");
-            case ABSENT -> followsBook ? absent(task) : TaskResult.of(task, State.NOT_FOUND, "the project has another design");
+            case ABSENT -> hasOwnDesign ? TaskResult.of(task, State.NOT_FOUND, "the project has another design") : absent(task);
         }).toList();
     }
 
+    /** A design of one's own can also continue from our code, or replace it while the record still names a step. */
+    private boolean hasOwnDesign() {
+        var step = project.position().step();
+        var reached = matching(project.tasks(), step::includes);
+        var hasLostAll = reached.size() > 1 && project.syntaxErrors().isEmpty()
+            && reached.stream().allMatch(task -> project.state(task) == TaskState.ABSENT);
+        return (step.equals(Stop.BEGINNING) || project.record().pace() == Pace.DESIGN || hasLostAll) && project.hasOwnCode();
+    }
+
     private TaskResult absent(Piece task) {
-        if (project.syntaxErrors().containsKey(task.path())) {
+        var step = project.position().step();
+        if (step.includes(task) && project.given(task) == Given.ANSWER) {
+            return TaskResult.of(task, State.FILLED_IN_BY_US, TaskResult.CHANGED);
+        } else if (step.includes(task) && project.syntaxErrors().containsKey(task.path())) {
             return TaskResult.of(task, State.NOT_FOUND, task.file() + " has a syntax error");
         }
-        var isPassedOver = Stop.of(task).comesBefore(project.position().step());
+        var isPassedOver = Stop.of(task).comesBefore(step) || step.includes(task) && project.given(task) != null;
         return isPassedOver ? TaskResult.of(task, State.NOT_FOUND, "the project continues without this method")
             : TaskResult.of(task, State.OPEN, "not reached yet");
     }

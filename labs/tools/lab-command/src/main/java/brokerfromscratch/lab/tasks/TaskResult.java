@@ -15,10 +15,14 @@ import java.util.stream.Collectors;
  * @param remark the reason for the state, or an empty text
  */
 public record TaskResult(String id, int step, String method, State state, String remark) {
+    /** The remark on an answer of ours that the reader has edited. */
+    static final String CHANGED = "changed afterward";
+
     public enum State {
         SOLVED, FAILING,
         /** The method is still a stub, or the project hasn't reached it. */
         OPEN,
+        /** The method is our answer, or was given as our answer and hasn't been reopened. */
         FILLED_IN_BY_US,
         /** The reader has written the method, but its quick tests could not run. */
         NOT_TESTED,
@@ -31,6 +35,19 @@ public record TaskResult(String id, int step, String method, State state, String
 
         public boolean isWrittenByReader() {
             return this == SOLVED || this == FAILING || this == NOT_TESTED;
+        }
+
+        /** Returns false if the task may be solved or not, which is not the same as a wrong answer. */
+        public boolean isJudged() {
+            return this != NOT_TESTED && this != NOT_FOUND;
+        }
+    }
+
+    /** The grade books of release 10 have an edited answer of ours as solved, with this remark. */
+    public TaskResult {
+        if ("began as the course's answer".equals(remark)) {
+            state = State.FILLED_IN_BY_US;
+            remark = CHANGED;
         }
     }
 

@@ -48,12 +48,43 @@ class TaskJudgeTest {
     }
 
     @Test
+    @DisplayName("earn nothing if they were given as our answer, even after an edit")
+    void editedAnswer() throws IOException {
+        var files = with(Map.of("33-intact-entries", LAB.pieces().named(33, "intact-entries").task().alternative()));
+
+        assertThat(judge(files, Map.of("33-intact-entries", Given.ANSWER))).extracting(TaskResult::state)
+            .containsOnly(FILLED_IN_BY_US);
+    }
+
+    @Test
+    @DisplayName("are not found if their stub was renamed, which is not the same as not reached")
+    void renamed() throws IOException {
+        var files = new TreeMap<>(LAB.oursAfter().files());
+        files.replaceAll((path, text) -> text.replace("isEnough", "suffices"));
+
+        assertThat(judge(files, Map.of("33-is-enough", Given.STUB))).last().extracting(TaskResult::state).isEqualTo(NOT_FOUND);
+    }
+
+    @Test
     @Tag("long")
-    @DisplayName("are solved even if their tests meet another task that is open or does not compile")
+    @DisplayName("are solved even if another file is beyond repair")
+    void besideBrokenFile() throws IOException {
+        var files = with(Map.of());
+        var broken = LAB.pieces().named(33, "is-enough");
+        files.compute(broken.path(), (path, text) -> text.replace(";\n", "\n"));
+        files.put("ownbroker/Scratch.java", "class Scratch { int unfinished(");
+
+        assertThat(judge(files, Map.of("33-original", Given.STUB, broken.id(), Given.STUB))).extracting(TaskResult::state)
+            .contains(SOLVED).last().matches(state -> !state.isJudged());
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("are solved even if their tests meet another task that is open, and others do not compile")
     void besideStub() throws IOException {
         var files = with(Map.of("33-commit-entry", LAB.pieces().named(33, "commit-entry").task().stub(),
             "33-intact-entries", LAB.pieces().named(33, "intact-entries").task().alternative(),
-            "33-original", Task.bodyOf("return 1;"), "33-is-enough", Task.bodyOf("return true;")));
+            "33-original", Task.bodyOf("return 1;"), "33-is-enough", Task.bodyOf("return 0;")));
 
         assertThat(judge(files, Map.of("33-require-next", Given.STUB))).extracting(TaskResult::state)
             .containsExactly(OPEN, SOLVED, FAILING, SOLVED, FAILING);
