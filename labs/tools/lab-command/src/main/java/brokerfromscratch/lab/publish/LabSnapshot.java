@@ -6,6 +6,7 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.project.ProjectRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,12 +61,13 @@ record LabSnapshot(CourseLab lab, Map<String, byte[]> sources, Map<String, byte[
         return files;
     }
 
-    /** Returns the texts of the sources that differ from the starter. */
+    /** Returns the texts of the sources that differ from the starter, without the record that {@code lab} writes. */
     Map<String, String> written() {
         var starters = lab.starters().texts();
         var written = new TreeMap<String, String>();
         sources.forEach((name, bytes) -> written.put(name, EditorText.decoded(bytes)));
         written.entrySet().removeIf(file -> file.getValue().equals(starters.get(file.getKey())));
+        written.remove(ProjectRecord.PATH);
         return written;
     }
 
