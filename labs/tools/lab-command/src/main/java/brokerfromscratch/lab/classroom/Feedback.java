@@ -3,6 +3,7 @@ package brokerfromscratch.lab.classroom;
 import static brokerfromscratch.lab.classroom.TableEscapes.each;
 import static brokerfromscratch.lab.classroom.TableEscapes.html;
 
+import brokerfromscratch.lab.course.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -23,9 +24,11 @@ import java.util.stream.Stream;
  */
 final class Feedback {
     static final String FOLDER = "feedback";
-    static final String RULES = "Each check that passes earns one point. Points for stretch steps are optional. "
+    private static final String CHECKS = "Each check that passes earns one point. Points for stretch steps are optional. "
         + "The moment is part of the core and counts once all core steps are green.";
 
+    private static final String TASKS = "each solved task earns one core point. A task that the course filled in earns none, "
+        + "even if it was changed, until it is reopened with <code>./lab start --stub</code>.";
     private static final String PREFIX = "feedback-";
 
     private final Term term;
@@ -35,6 +38,14 @@ final class Feedback {
     Feedback(Term term) {
         this.term = term;
         term.everybody().forEach(person -> files.put(person, newFile(person)));
+    }
+
+    /** Returns how the points come about, as HTML. */
+    String rules() {
+        var byTasks = term.labs().stream().filter(lab -> !term.tasksCountedIn(lab).isEmpty()).map(lab -> lab.substring(0, 2))
+            .toList();
+        return byTasks.isEmpty() ? CHECKS : "In %s, %s%s".formatted(Course.inWords(byTasks), TASKS,
+            byTasks.size() == term.labs().size() ? "" : " In the other labs, the checks count. " + CHECKS);
     }
 
     /** Returns its path from the folder of the tables. */
@@ -78,7 +89,7 @@ final class Feedback {
         var rows = term.rowsOf(person);
         var labs = Stream.concat(term.labs().stream(), rows.stream().map(row -> row.grade().lab())).distinct().toList();
         var total = rows.stream().anyMatch(Term.Row::isUncertain) ? "" : total(person);
-        return TableEscapes.page("Feedback for " + person, "<p>" + total + RULES + "</p>\n" + each(labs, lab -> heading(lab)
+        return TableEscapes.page("Feedback for " + person, "<p>" + total + rules() + "</p>\n" + each(labs, lab -> heading(lab)
             + term.counted(person, lab).filter(row -> row.grade().state() != Grade.State.MISSING)
                 .map(row -> !row.isUncertain() ? section(row)
                     : "<p>Several files have your name. Each has its own page.</p>\n")
@@ -88,7 +99,10 @@ final class Feedback {
     private String total(String person) {
         var core = term.sum(person, Grade::core);
         var optional = term.sum(person, Grade::optional);
-        return "You have <b>%s</b> core points (%d %%)%s. ".formatted(core.inWords(), core.percent(),
+        var isPartial = term.labs().stream().flatMap(lab -> term.counted(person, lab).stream()).map(Term.Row::grade)
+            .anyMatch(grade -> grade.countsTasks() && grade.state() != Grade.State.BY_TASKS);
+        return (isPartial ? "<b>Some of your tasks couldn't be judged, so this total isn't final.</b> " : "")
+            + "You have <b>%s</b> core points (%d %%)%s. ".formatted(core.inWords(), core.percent(),
             optional.maxPoints() == 0 ? "" : ", and " + optional.inWords() + " optional points");
     }
 
@@ -103,7 +117,7 @@ final class Feedback {
                 TableEscapes.cell(grade.scores().get(step)), html(grade.scores().get(step).title())));
         var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).toList();
         return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(
-            grade.scores().isEmpty() ? grade.result() : grade.inParts(),
+            grade.total().isEmpty() ? grade.result() : grade.inParts(),
             html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + html(remark) + "</li>\n"))
             + TaskTable.ofPerson(grade);
     }

@@ -15,14 +15,16 @@ import java.util.stream.Collectors;
  * The result of one submission, as the grade book stores it.
  *
  * @param lab      {@code 02-segments}; empty if it is not known
- * @param scores   by step; empty if it was not graded, which is not the same as no points
+ * @param scores   by step; empty if the checks did not run, which is not the same as no points
  * @param stretch  the steps whose points are optional; null in the file of an older grade book
  * @param failures in words, the most important one first
  * @param notes    which its author may read, too
  * @param tasks    of this lab and those before it; empty outside labs 31 to 38, and in an older grade book
+ * @param counted  the tasks that earn its points, if {@link TaskMarks} has made it; otherwise empty. They are never saved
  */
 record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
-        List<String> notes, Copies copies, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks) {
+        List<String> notes, Copies copies, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> counted) {
     /** The key of the moment in {@link #scores}. */
     static final int MOMENT = 0;
 
@@ -32,12 +34,10 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     /** Precedes that number if the project has tasks that we haven't filled in. */
     static final String AROUND_TASKS = "The course provides the code around the tasks, so ";
 
-    /** The better of two grades has more points, or else more solved tasks. */
-    static final Comparator<Grade> BY_MERIT = Comparator.comparingInt(Grade::rank)
-        .thenComparingInt(grade -> grade.taskScore().orElse(Score.ZERO).points());
+    static final Comparator<Grade> BY_MERIT = Comparator.comparingInt(Grade::rank).thenComparingInt(Grade::rankInTie);
 
     enum State {
-        CORE_GREEN, INCOMPLETE, NOT_GRADED, RUN_AGAIN, MISSING;
+        CORE_GREEN, INCOMPLETE, BY_TASKS, NOT_GRADED, RUN_AGAIN, MISSING;
 
         String inWords() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -85,6 +85,11 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
         boolean fromPlatform() {
             return sender.platform() != Sender.Platform.NONE;
         }
+
+        /** Returns the folder or download in which it was found. */
+        String place() {
+            return folder + "/" + file.substring(0, file.lastIndexOf('/') + 1);
+        }
     }
 
     /**
@@ -99,11 +104,12 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
 
     Grade {
         tasks = tasks == null ? List.of() : tasks;
+        counted = counted == null ? List.of() : counted;
     }
 
     Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
             List<String> notes, Copies copies) {
-        this(origin, lab, state, scores, stretch, failures, notes, copies, List.of());
+        this(origin, lab, state, scores, stretch, failures, notes, copies, List.of(), List.of());
     }
 
     static Grade without(Origin origin, String lab, State state, String why) {
@@ -111,23 +117,52 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     }
 
     Grade withStretch(List<Integer> steps) {
-        return new Grade(origin, lab, state, scores, steps, failures, notes, copies, tasks);
+        return new Grade(origin, lab, state, scores, steps, failures, notes, copies, tasks, counted);
+    }
+
+    Grade withChecksOf(Grade other) {
+        return new Grade(origin, lab, other.state, other.scores, other.stretch, other.failures, notes, copies, tasks, counted);
+    }
+
+    /** Returns this grade without the results of its checks. */
+    Grade showing(State newState, List<String> why, List<TaskResult> newCounted) {
+        return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted);
+    }
+
+    /** Returns a grade for an earlier lab, with the tasks up to that lab. */
+    Grade asEarlier(String other) {
+        return new Grade(origin, other, state, Map.of(), List.of(), List.of(), List.of("From the hand-in for lab " + lab + "."),
+            Copies.NONE, tasks.stream().filter(task -> task.lab().compareTo(other) < 0).toList(), List.of());
+    }
+
+    /** Returns true if its checks or its quick tests have run. */
+    boolean hasResults() {
+        return !scores.isEmpty() || !tasks.isEmpty();
+    }
+
+    boolean countsTasks() {
+        return !counted.isEmpty();
+    }
+
+    /** Returns the tasks that earn the points, or else this lab's own. */
+    List<TaskResult> tasksShown() {
+        return countsTasks() ? counted : tasksOfLab();
     }
 
     List<TaskResult> tasksOfLab() {
         return tasks.stream().filter(task -> lab.startsWith(task.lab())).toList();
     }
 
-    /** Returns how many of this lab's own tasks are solved. Empty if none was found, as in another design. */
+    /** Returns how many of the tasks shown are solved. Empty if none was found, as in another design. */
     Optional<Score> taskScore() {
-        var ofLab = tasksOfLab();
-        return TaskResult.count(ofLab, TaskResult.State.NOT_FOUND) == ofLab.size() ? Optional.empty()
-            : Optional.of(new Score("", (int) TaskResult.count(ofLab, TaskResult.State.SOLVED), ofLab.size()));
+        var shown = tasksShown();
+        return TaskResult.count(shown, TaskResult.State.NOT_FOUND) == shown.size() ? Optional.empty()
+            : Optional.of(new Score("", (int) TaskResult.count(shown, TaskResult.State.SOLVED), shown.size()));
     }
 
     /** Returns a text that is the same for all people in one download. The next week's can have the same name. */
     String download() {
-        return lab + " " + origin.folder + "/" + origin.file.substring(0, origin.file.lastIndexOf('/') + 1);
+        return lab + " " + origin.place();
     }
 
     /** Returns the note that says how much of a small broker is our code, or an empty text. */
@@ -144,12 +179,13 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     }
 
     Optional<Score> total() {
-        return sum(step -> true);
+        return countsTasks() ? core() : sum(step -> true);
     }
 
-    /** Returns the points of the core steps and the moment, which needs no other step. */
+    /** Returns the points of the core steps and the moment, which needs no other step; or else those of the tasks. */
     Optional<Score> core() {
-        return sum(step -> !stretch.contains(step));
+        return countsTasks() ? taskScore().filter(score -> score.points > 0 || state == State.BY_TASKS)
+            : sum(step -> !stretch.contains(step));
     }
 
     Optional<Score> optional() {
@@ -163,7 +199,18 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
 
     /** Returns the points, and -1 if it was not graded. */
     int rank() {
-        return total().map(Score::points).orElse(-1);
+        return total().map(Score::points).orElse(countsTasks() ? 0 : -1);
+    }
+
+    /**
+     * Between equal points for checks, more solved tasks win. Between equally many tasks, a complete verdict wins, unless that
+     * would give a zero to somebody whose other hand-in couldn't be judged.
+     */
+    private int rankInTie() {
+        if (!countsTasks()) {
+            return taskScore().orElse(Score.ZERO).points();
+        }
+        return (state == State.BY_TASKS) == (rank() > 0) ? 1 : 0;
     }
 
     /** Returns {@code 7 of 9}, or else the state. */
@@ -171,9 +218,9 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
         return total().map(Score::inWords).orElse(state.inWords());
     }
 
-    /** Returns {@code 7 of 7 core, 0 of 2 optional}, or an empty text if it was not graded. */
+    /** Returns {@code 7 of 7 core, 0 of 2 optional}, {@code 7 of 10 tasks solved}, or an empty text if it was not graded. */
     String inParts() {
-        return core().map(score -> score.inWords() + " core").orElse("")
+        return core().map(score -> score.inWords() + (countsTasks() ? " tasks solved" : " core")).orElse("")
             + optional().filter(score -> score.maxPoints > 0).map(score -> ", " + score.inWords() + " optional").orElse("");
     }
 

@@ -1,12 +1,15 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.LabException;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,10 +29,16 @@ final class GradeBook {
 
     private final Path folder;
     private final List<Grade> earlier = new ArrayList<>();
+    private final Set<String> countingTasks = new HashSet<>();              // labs
+    private final Set<String> recounted = new HashSet<>();                  // labs in which this run has changed that
     private Roster roster = Roster.NONE;
 
-    /** The content of the file of one lab. */
-    record Page(int schema, List<Grade> grades) {}
+    /**
+     * The content of the file of one lab.
+     *
+     * @param countsTasks true if the points are the solved tasks; absent in older books
+     */
+    record Page(int schema, List<Grade> grades, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean countsTasks) {}
 
     /**
      * Reads the book in {@code out}, if there is one.
@@ -48,11 +57,12 @@ final class GradeBook {
         }
     }
 
-    private static List<Grade> grades(Path file) {
+    private List<Grade> grades(Path file) {
         var page = read(file, Page.class);
         if (page.schema != SCHEMA || page.grades == null) {
             throw new LabException(file + " is not a grade book of this version. Update this clone, or choose another --out");
         }
+        page.grades.stream().filter(any -> page.countsTasks).map(Grade::lab).forEach(countingTasks::add);
         return page.grades;
     }
 
@@ -69,9 +79,15 @@ final class GradeBook {
         TextFiles.write(folder.resolve(ROSTER), TextFiles.JSON.writeValueAsBytes(roster));
     }
 
+    /** Decides whether these labs count tasks or checks. The other labs stay as they were. */
+    void count(List<String> labs, boolean byTasks) {
+        labs.stream().filter(byTasks ? countingTasks::add : countingTasks::remove).forEach(recounted::add);
+    }
+
     /** Saves the grades of this run, as far as it has come, and returns the whole term. */
     Term save(List<Grade> run) throws IOException {
-        var labs = Stream.concat(Stream.of(""), run.stream().map(Grade::lab)).collect(Collectors.toSet());
+        var labs = Stream.concat(Stream.of(""), run.stream().map(Grade::lab)).collect(Collectors.toCollection(HashSet::new));
+        labs.addAll(recounted);
         var all = new ArrayList<>(earlier);
         all.removeIf(old -> labs.contains(old.lab()) && run.stream().anyMatch(grade -> replaces(grade, old)));
         run.forEach(grade -> all.add(orEarlier(grade)));
@@ -81,10 +97,10 @@ final class GradeBook {
             if (grades.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(new Page(SCHEMA, grades)));
+                TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(new Page(SCHEMA, grades, countingTasks.contains(lab))));
             }
         }
-        return new Term(all, roster);
+        return new Term(new TaskMarks(all, countingTasks).grades(), roster);
     }
 
     /**
@@ -94,22 +110,26 @@ final class GradeBook {
     private static boolean replaces(Grade grade, Grade old) {
         var isSameFolder = grade.origin().folder().equals(old.origin().folder());
         var isSameFile = grade.origin().file().equals(old.origin().file());
-        if (old.scores().isEmpty()) {
+        if (!old.hasResults()) {
             return isSameFolder && (old.lab().isEmpty() || old.lab().equals(grade.lab()))
                 && (isSameFile || old.state() == Grade.State.NOT_GRADED && !old.origin().fromPlatform());
         }
         return isSameFile && old.lab().equals(grade.lab()) && grade.origin().name().equals(old.origin().name())
-            && (isUnchanged(grade, old) || isSameFolder && !grade.scores().isEmpty());
+            && (isUnchanged(grade, old) || isSameFolder && grade.hasResults());
     }
 
     private static boolean isUnchanged(Grade grade, Grade old) {
         return Objects.equals(grade.origin().hash(), old.origin().hash());
     }
 
-    /** Returns the earlier grade of an unchanged submission if its new run was not completed, so that no points are lost. */
+    /** Keeps the earlier results of an unchanged submission if its new run was not completed, or has skipped the checks. */
     private Grade orEarlier(Grade grade) {
-        return grade.state() != Grade.State.RUN_AGAIN ? grade : earlier.stream()
-            .filter(old -> old.state() != Grade.State.RUN_AGAIN && !old.scores().isEmpty() && isUnchanged(grade, old)
-                && replaces(grade, old)).findFirst().orElse(grade);
+        var same = earlier.stream().filter(old -> old.state() != Grade.State.RUN_AGAIN && old.hasResults()
+            && isUnchanged(grade, old) && replaces(grade, old));
+        return switch (grade.state()) {
+            case RUN_AGAIN -> same.findFirst().orElse(grade);
+            case BY_TASKS -> same.findFirst().map(grade::withChecksOf).orElse(grade);
+            case CORE_GREEN, INCOMPLETE, NOT_GRADED, MISSING -> grade;
+        };
     }
 }

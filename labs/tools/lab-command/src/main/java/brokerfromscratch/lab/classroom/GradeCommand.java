@@ -8,6 +8,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
     GradeCommand.WARNING,
     "Each submission runs in its own process, with 256 MB of heap and 10 s for each check (30 s for the moment).",
     "If it's interrupted, run the same command to resume. The exit code is 3 if something must be run again.",
-    "Example: ./lab grade ../week-1 --lab 02 --out ../grades --roster ../class.csv"})
+    "Example: ./lab grade ../week-1 --lab 31 --tasks --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
     static final String WARNING = "This runs other people's code as you: it can read your files and use your network.%n"
         + "To prevent that, see \"Grade in a container\" in book/grading.adoc.";
@@ -44,6 +45,10 @@ public final class GradeCommand implements Callable<Integer> {
 
     @Option(names = "--lab", paramLabel = "NN", description = "Grade only this lab (default: every lab that has work in it).")
     private String lab;
+
+    @Option(names = "--tasks", description = "In labs 31 to 38, give one point for each solved task, and skip the checks. "
+        + "A task that we filled in earns nothing.")
+    private boolean byTasks;
 
     @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to the labs' own checks.")
     private Path checks;
@@ -100,6 +105,8 @@ public final class GradeCommand implements Callable<Integer> {
         try {
             var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
             var scorers = scorers(submissions, extra, runner, terminal);
+            var labs = byTasks ? course.ownBrokerLabs() : scorers.keySet();
+            book.count(labs.stream().map(CourseLab::folder).toList(), byTasks);
             var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, false))
                 .run(scorers, jobs);
             return summary(grades, save(book, grades, true), repository, terminal);
@@ -172,13 +179,19 @@ public final class GradeCommand implements Callable<Integer> {
         return Folders.empty(all.resolve(String.valueOf(ProcessHandle.current().pid())));
     }
 
-    private static Map<CourseLab, LabScorer> scorers(List<Submission> submissions, ExtraChecks extra, SubmissionRunner runner,
+    private Map<CourseLab, LabScorer> scorers(List<Submission> submissions, ExtraChecks extra, SubmissionRunner runner,
             Terminal terminal) throws IOException {
         var scorers = new HashMap<CourseLab, LabScorer>();
         for (var lab : submissions.stream().filter(each -> each.rejection() == null).map(Submission::lab).distinct().toList()) {
-            scorers.put(lab, LabScorer.of(lab, extra.of(lab), runner));
-            terminal.say("Lab %s has %d points%s.", lab.folder(), scorers.get(lab).plan().size(),
-                extra.of(lab).isEmpty() ? "" : ", with your checks");
+            if (byTasks && lab instanceof OwnBrokerLab own) {
+                scorers.put(lab, LabScorer.ofTasks(own, runner));
+                terminal.say("Lab %s is graded by its tasks, so %s checks don't run.", lab.folder(),
+                    extra.of(lab).isEmpty() ? "its" : "your");
+            } else {
+                scorers.put(lab, LabScorer.of(lab, extra.of(lab), runner));
+                terminal.say("Lab %s has %d points%s.", lab.folder(), scorers.get(lab).plan().size(),
+                    extra.of(lab).isEmpty() ? "" : ", with your checks");
+            }
         }
         return scorers;
     }
@@ -196,9 +209,11 @@ public final class GradeCommand implements Callable<Integer> {
         if (!known.isEmpty() && !unknown.isEmpty()) {
             terminal.tell("unknown", "not in the roster: %s", String.join("; ", unknown));
         }
-        tellWho("pairs", "", term, row -> row.people().size() > 1 && grades.contains(row.grade()), terminal);
-        tellWho("copies", "notes on ", term, row -> grades.contains(row.grade()) && !row.copies().isEmpty(), terminal);
-        term.rows().stream().filter(row -> grades.contains(row.grade())).forEach(row -> tellWhoWrote(row, terminal));
+        Predicate<Term.Row> isNew = row -> grades.stream().anyMatch(grade -> grade.lab().equals(row.grade().lab()))
+            && grades.stream().anyMatch(grade -> grade.origin().equals(row.grade().origin()));
+        tellWho("pairs", "", term, isNew.and(row -> row.people().size() > 1), terminal);
+        tellWho("copies", "notes on ", term, isNew.and(row -> !row.copies().isEmpty()), terminal);
+        term.rows().stream().filter(isNew).forEach(row -> tellWhoWrote(row, terminal));
         terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
         terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
         terminal.tell("totals", "%s", repository.show(out.resolve(GradeTable.TOTALS)));
@@ -207,16 +222,32 @@ public final class GradeCommand implements Callable<Integer> {
         }
         terminal.tell("feedback", "%s", repository.show(out.resolve(Feedback.FOLDER)));
         writeImports(grades, term, terminal);
+        tellWhatCounts(grades, term, terminal);
         return counts.containsKey(Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
     }
 
     private static void tellWhoWrote(Term.Row row, Terminal terminal) {
         var grade = row.grade();
         if (grade.taskScore().isPresent()) {
-            terminal.tell("tasks", "%s, %s: %s", row.name(), grade.lab(), TaskResult.summary(grade.tasksOfLab()));
+            terminal.tell("tasks", "%s, %s: %s", row.name(), grade.lab(), TaskResult.summary(grade.tasksShown()));
         }
         if (!grade.ourShare().isEmpty() && !grade.ourShare().startsWith(Grade.AROUND_TASKS)) {
             terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), grade.ourShare());
+        }
+    }
+
+    private void tellWhatCounts(List<Grade> grades, Term term, Terminal terminal) {
+        for (var each : term.labs().stream().filter(name -> !term.tasksCountedIn(name).isEmpty()).toList()) {
+            var tasks = term.tasksCountedIn(each);
+            terminal.tell("counted", "%s: the %d tasks of %s%s", each, tasks.size(),
+                Course.inWords(tasks.stream().map(TaskResult::lab).distinct().toList()), byTasks ? "" : ", as in an earlier run");
+            term.everybody().forEach(person -> term.counted(person, each).map(Term.Row::grade)
+                .filter(grade -> grade.state() == Grade.State.NOT_GRADED)
+                .ifPresent(grade -> terminal.tell("no mark", "%s: %s", person, grade.firstFailure())));
+        }
+        if (!byTasks && grades.stream().anyMatch(grade -> grade.taskScore().isPresent())) {
+            terminal.say("%nThese points come from the checks: our code passes them, and one open task can fail them all.%n"
+                + "If your class works task by task, add --tasks to count the solved tasks instead.");
         }
     }
 

@@ -25,7 +25,7 @@ record GradeTable(Term term, Feedback feedback) {
         TextFiles.write(folder.resolve(PAGE), page());
         var withTasks = TaskTable.rowsOf(term);
         if (!withTasks.isEmpty()) {
-            TextFiles.write(folder.resolve(TaskTable.CSV), TaskTable.csv(withTasks));
+            TextFiles.write(folder.resolve(TaskTable.CSV), TaskTable.csv(withTasks, term.roster()));
         }
     }
 
@@ -60,12 +60,11 @@ record GradeTable(Term term, Feedback feedback) {
     }
 
     private String totalsAsCsv() {
-        var ids = term.roster().people().stream().collect(Collectors.toMap(Roster.Person::shown, Roster.Person::id));
         var maxPoints = term.maxPoints(Grade::total);
         var labs = term.labs();
         var columns = new LinkedHashMap<String, Function<String, Object>>();
         columns.put("name", person -> person);
-        columns.put("id", person -> ids.getOrDefault(person, ""));
+        columns.put("id", person -> term.roster().detail(List.of(person), Roster.Person::id));
         columns.put("total", term::points);
         columns.put("max points", person -> maxPoints);
         labs.forEach(lab -> columns.put(lab,
@@ -93,7 +92,7 @@ record GradeTable(Term term, Feedback feedback) {
         return TableEscapes.page("Grades", """
             <p>%s For a spreadsheet: <a href="%s">%2$s</a> and <a href="%s">%3$s</a>.
             This page is only for you. Each name in the totals links to a page that you can hand back.</p>
-            """.formatted(Feedback.RULES, CSV, TOTALS) + totals() + each(byLab.values(), GradeTable::table) + remarks());
+            """.formatted(feedback.rules(), CSV, TOTALS) + totals() + each(byLab.values(), GradeTable::table) + remarks());
     }
 
     private String remarks() {
@@ -112,7 +111,8 @@ record GradeTable(Term term, Feedback feedback) {
             %s</tbody>
             </table></div>
             """.formatted(term.maxPoints(Grade::core), term.maxPoints(Grade::optional), term.maxPoints(Grade::total),
-            each(labs, lab -> "<th>" + html(lab) + "<small>core</small></th>"),
+            each(labs, lab -> "<th>" + html(lab) + "<small>%s</small></th>"
+                .formatted(term.tasksCountedIn(lab).isEmpty() ? "core" : "tasks")),
             each(term.everybody(), person -> totalsOf(person, labs)));
     }
 
@@ -124,9 +124,13 @@ record GradeTable(Term term, Feedback feedback) {
               %s<td>%s<small>%s</small></td></tr>
             """.formatted(feedback.pageOf(person), html(person), core.points(), core.percent(),
             term.sum(person, Grade::optional).points(), term.points(person), copies.isEmpty() ? "" : " <mark>same code</mark>",
-            each(labs, lab -> term.counted(person, lab).map(Term.Row::grade).map(grade ->
-                grade.core().map(TableEscapes::cell).orElse("<td>" + grade.result() + "</td>")).orElse("<td>missing</td>")),
+            each(labs, lab -> term.counted(person, lab).map(Term.Row::grade).map(GradeTable::cell).orElse("<td>missing</td>")),
             html(copies), html(notesOf(person, term::notesInTotals)));
+    }
+
+    private static String cell(Grade grade) {
+        return grade.core().map(score -> grade.state() != Grade.State.NOT_GRADED ? TableEscapes.cell(score)
+            : "<td>" + score.inWords() + "<small>not graded</small></td>").orElse("<td>" + grade.result() + "</td>");
     }
 
     private String notesOf(String person, Function<Term.Row, String> kind) {

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.classroom;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,6 @@ final class Grading {
         var filled = ++done * BAR_WIDTH / grades.size();
         var bar = String.valueOf(terminal.showsBlocks() ? Terminal.BLOCK : '#').repeat(filled) + ".".repeat(BAR_WIDTH - filled);
         terminal.say("[%s] %3d/%d  %-21s %-10s %32s  %s", bar, done, grades.size(), grade.lab(), grade.state().inWords(),
-            grade.inParts(), grade.origin().name());
+            grade.scores().isEmpty() ? TaskResult.summary(grade.tasks()) : grade.inParts(), grade.origin().name());
     }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @param rows    with the header first
  * @param summary for the instructor: where the points go, and on which scale
  */
-record ImportFile(String name, List<List<Object>> rows, String summary) {
+record ImportFile(List<List<Object>> rows, String summary) {
     private static final BigDecimal MOODLE_DEFAULT_MAX = BigDecimal.valueOf(100);
 
     /**
@@ -34,8 +35,13 @@ record ImportFile(String name, List<List<Object>> rows, String summary) {
             case CANVAS -> Optional.of(canvas(export, lab, scores, ownMax));
             case MOODLE -> Optional.of(moodle(export, lab, scores, ownMax));
             case MOODLE_WORKSHEET -> scores.keySet().stream().map(person -> maximum(export.cell(person, Column.MAX_GRADE)))
-                .flatMap(Optional::stream).findFirst().map(max -> worksheet(export, lab, scores, max));
+                .flatMap(Optional::stream).findFirst().map(max -> worksheet(export, scores, max));
         };
+    }
+
+    /** Returns a name such as {@code moodle-worksheet-02-segments.csv}. */
+    static String nameFor(Export export, String lab) {
+        return export.kind().name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + lab + ".csv";
     }
 
     /** Canvas requires its first columns in this order, and finds people and assignments by their ids. */
@@ -52,7 +58,7 @@ record ImportFile(String name, List<List<Object>> rows, String summary) {
         scores.forEach((person, score) -> rows.add(List.of(person, export.cell(person, Column.ID),
             export.cell(person, Column.SIS_USER), export.cell(person, Column.SIS_LOGIN), export.cell(person, Column.SECTION),
             excused.contains(person) ? "EX" : scaled(score, max))));
-        return new ImportFile("canvas-" + lab + ".csv", rows, "out of %s, for \"%s\"".formatted(max, title)
+        return new ImportFile(rows, "out of %s, for \"%s\"".formatted(max, title)
             + (column.isPresent() ? "" : ", a new assignment. To fill one of yours, put " + lab + " into its title in the roster")
             + (excused.isEmpty() ? "" : ". Still excused: " + String.join("; ", excused)));
     }
@@ -66,20 +72,20 @@ record ImportFile(String name, List<List<Object>> rows, String summary) {
             maxima.stream().map(max -> "Lab %s (of %s)".formatted(lab, max))).toList());
         scores.forEach((person, score) -> rows.add(Stream.<Object>concat(kept.stream().map(i -> export.cell(person, i)),
             maxima.stream().map(max -> scaled(score, max))).toList()));
-        return new ImportFile("moodle-" + lab + ".csv", rows,
+        return new ImportFile(rows,
             "out of 100 and out of " + ownMax + ". Import the column that has your assignment's maximum. "
                 + "For a second import, use a fresh export as the roster");
     }
 
     /** Moodle finds the columns by their titles, in the instructor's language. */
-    private static ImportFile worksheet(Export export, String lab, Map<String, Grade.Score> scores, BigDecimal max) {
+    private static ImportFile worksheet(Export export, Map<String, Grade.Score> scores, BigDecimal max) {
         var kept = export.positions(Column.PARTICIPANT, Column.NAME, Column.ALIAS, Column.GRADE, Column.MAX_GRADE, Column.GRADED);
         var grade = export.positions(Column.GRADE).get(0);
         var rows = new ArrayList<List<Object>>();
         rows.add(kept.stream().<Object>map(export.header()::get).toList());
         scores.forEach((person, score) ->
             rows.add(kept.stream().<Object>map(i -> i.equals(grade) ? scaled(score, max) : export.cell(person, i)).toList()));
-        return new ImportFile("moodle-worksheet-" + lab + ".csv", rows, "out of " + max + ", for \"Upload grading worksheet\"");
+        return new ImportFile(rows, "out of " + max + ", for \"Upload grading worksheet\"");
     }
 
     /** Both platforms write decimals, in the instructor's language. So the last point or comma is the decimal one. */

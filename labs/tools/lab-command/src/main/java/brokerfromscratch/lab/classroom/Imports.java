@@ -2,6 +2,7 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,11 +54,13 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
         if (file == null) {
             terminal.tell("import", "not written for %s: %s", lab, scores.isEmpty() ? "nobody in the roster was graded"
                 : "the worksheet has no maximum grade. Grade the assignment in points, not on a scale");
-            return;
+            Files.deleteIfExists(out.resolve(ImportFile.nameFor(export, lab)));         // it may have counted something else
+        } else {
+            TextFiles.write(out.resolve(ImportFile.nameFor(export, lab)), file.csv());
+            terminal.tell("import", "%s", out.resolve(ImportFile.nameFor(export, lab)));
+            var points = withOptional ? "all points" : "core points";
+            terminal.tell("", "%s, %s", term.tasksCountedIn(lab).isEmpty() ? points : "solved tasks", file.summary());
         }
-        TextFiles.write(out.resolve(file.name()), file.csv());
-        terminal.tell("import", "%s", out.resolve(file.name()));
-        terminal.tell("", "%s points, %s", withOptional ? "all" : "core", file.summary());
         var leftOut = term.everybody().stream()
             .filter(person -> !scores.containsKey(person) && term.counted(person, lab).isPresent()).toList();
         if (!leftOut.isEmpty()) {
@@ -65,9 +68,10 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
         }
     }
 
-    /** Returns the score to import; nothing if the submission must be run again. */
+    /** Returns the score to import; nothing if the submission must be run again, or has a task that couldn't be judged. */
     private Optional<Grade.Score> score(String person, String lab) {
-        return term.counted(person, lab).map(Term.Row::grade).filter(grade -> grade.state() != Grade.State.RUN_AGAIN)
+        return term.counted(person, lab).map(Term.Row::grade)
+            .filter(grade -> grade.state() != Grade.State.RUN_AGAIN && grade.state() != Grade.State.NOT_GRADED)
             .flatMap(withOptional ? Grade::total : Grade::core);
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Gives points in one lab: one for each check that passes, as in {@code results.json}.
  *
  * @param extra the instructor's own checks
- * @param plan  all checks that earn a point
+ * @param plan  all checks that earn a point; empty if only the tasks are judged
  */
 record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcome.Check> plan, SubmissionRunner runner) {
 
@@ -37,10 +37,21 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
         return new LabScorer(lab, key, extra, outcome.checks(), runner);
     }
 
+    /** Returns a scorer that skips the checks, which take minutes, and runs only the quick tests of the tasks. */
+    static LabScorer ofTasks(OwnBrokerLab lab, SubmissionRunner runner) {
+        return new LabScorer(lab, lab.answerKey(), Map.of(), List.of(), runner);
+    }
+
     /** Runs the checks on a submission. For a file that was not handed in, they use the starter, so it earns no points. */
     Grade grade(Submission submission, Grade.Origin origin) throws IOException {
         var sources = new TreeMap<>(lab.starters().texts());
         sources.putAll(submission.written());
+        var tasks = lab instanceof OwnBrokerLab own ? runner.tasks(own, sources, submission.work().record())
+            : SubmissionRunner.Tasks.NONE;
+        if (plan.isEmpty()) {
+            return new Grade(origin, lab.folder(), tasks.isDoubtful() ? Grade.State.RUN_AGAIN : Grade.State.BY_TASKS, Map.of(),
+                List.of(), List.of(), notes(submission, tasks.results()), copies(submission), tasks.results(), List.of());
+        }
         var outcome = runner.outcome(lab, sources, extra);
         var core = steps().filter(step -> lab.file().step(step).kind() == LabFile.Kind.core).toList();
         var scores = new TreeMap<Integer, Grade.Score>();
@@ -49,10 +60,8 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
         var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
         scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
 
-        var tasks = lab instanceof OwnBrokerLab own ? runner.tasks(own, sources, submission.work().tasks())
-            : SubmissionRunner.Tasks.NONE;
         return new Grade(origin, lab.folder(), state(outcome, tasks, isCoreGreen), scores, stretchSteps(lab),
-            failures(outcome, core), notes(submission, tasks.results()), copies(submission), tasks.results());
+            failures(outcome, core), notes(submission, tasks.results()), copies(submission), tasks.results(), List.of());
     }
 
     /** Sources that stop the checks can also stop the quick tests, and another run would not help. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +33,18 @@ record Roster(List<Person> people, List<String> remarks, Export export) {
         static Person named(String name) {
             return new Person(name, name, "", List.of(), List.of());
         }
+
+        /** Returns the first alias that is an email address, or an empty text. */
+        String address() {
+            return aliases.stream().filter(alias -> alias.contains("@")).findFirst().orElse("");
+        }
+    }
+
+    /** Returns a detail of each of these people, as in {@code 11 & 12}, or an empty text if the roster has none. */
+    String detail(List<String> shown, Function<Person, String> which) {
+        var details = shown.stream()
+            .map(name -> people.stream().filter(person -> person.shown.equals(name)).findFirst().map(which).orElse("")).toList();
+        return details.stream().allMatch(String::isEmpty) ? "" : String.join(" & ", details);
     }
 
     /**

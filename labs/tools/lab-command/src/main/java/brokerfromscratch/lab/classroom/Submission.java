@@ -2,7 +2,7 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.StarterFiles;
-import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.ProjectRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,10 +22,17 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
      * @param written the sources that differ from the starters, by path below {@code src/main/java}
      * @param missing the names of the lab's files that were not sent
      * @param given   the steps that {@code lab start --step} has filled in with the finished code
-     * @param tasks   what {@code lab} gave for each task, as the sender claims; empty if there is no record
+     * @param record  of labs 31 to 38, as the sender claims it. It isn't among {@code written}
      */
-    record Work(Map<String, String> written, List<String> missing, List<Integer> given, Map<String, Given> tasks) {
-        static final Work NONE = new Work(Map.of(), List.of(), List.of(), Map.of());
+    record Work(Map<String, String> written, List<String> missing, List<Integer> given, ProjectRecord record) {
+        static final Work NONE = new Work(Map.of(), List.of(), List.of(), ProjectRecord.NONE);
+
+        /** Returns the later of two records, with the tasks that only the earlier one has. */
+        static ProjectRecord merged(ProjectRecord earlier, ProjectRecord later) {
+            var tasks = new TreeMap<>(earlier.given());
+            tasks.putAll(later.given());
+            return new ProjectRecord(later.release(), later.pace(), later.step(), tasks, Map.of());
+        }
     }
 
     static Submission rejected(String file, CoverSheet sheet, CourseLab lab, String why) {
@@ -51,11 +58,10 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
         var replaced = written().keySet().stream().filter(path -> !both.get(path).equals(written().get(path)))
             .map(path -> SmallClone.twice(StarterFiles.simple(path), later.file)).toList();
         var missing = work.missing.stream().filter(later.work.missing::contains).toList();
-        var tasks = new TreeMap<>(work.tasks);
-        tasks.putAll(later.work.tasks);
+        var record = Work.merged(work.record, later.work.record);
         var otherName = sheet.name().isEmpty() || sheet.name().equals(later.sheet.name()) ? List.<String>of()
             : List.of("An earlier hand-in file contains the name " + sheet.name() + ". Only the names in the last one count.");
-        return new Submission(file, sender, later.sheet, lab, new Work(both, missing, joined(given(), later.given()), tasks),
+        return new Submission(file, sender, later.sheet, lab, new Work(both, missing, joined(given(), later.given()), record),
             joined(notes, later.notes), null).withNotes(replaced).withNotes(otherName);
     }
 

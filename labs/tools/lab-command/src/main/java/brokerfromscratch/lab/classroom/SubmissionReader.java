@@ -6,11 +6,17 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.PackageLine;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.JavaFile;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.ProjectRecord;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +30,7 @@ import java.util.stream.Stream;
 /** Reads what a participant has written in a clone. The clone may be older than this one, and any part of it may be missing. */
 final class SubmissionReader {
     static final String OTHER_LAB = "nothing is written in this lab, only in ";
+    private static final String RECORD = StarterFiles.simple(ProjectRecord.PATH);
 
     private final Map<CourseLab, Map<String, String>> starters = new LinkedHashMap<>();
     private final CourseLab only;
@@ -41,7 +48,7 @@ final class SubmissionReader {
 
     /** Returns the path in a clone for a source that was sent without its folders. Checks and their programs have none. */
     Optional<String> placeOf(String file, String text) {
-        var folder = PackageLine.folderIn(text);
+        var folder = file.equals(RECORD) ? JavaFile.PACKAGE : PackageLine.folderIn(text);
         if (!file.matches("[^.:][^:]*\\.(java|yaml)") || text.contains("import org.junit.")) {
             return Optional.empty();
         }
@@ -50,10 +57,10 @@ final class SubmissionReader {
                 folder.isEmpty() ? lab.folderOfPackage() : folder, file)).findFirst();
     }
 
-    /** Returns the name of the starter that is a part of this name, as {@code a.yaml} is of {@code a-1.yaml}. */
+    /** Returns the name of the starter or record that is a part of this name, as {@code a.yaml} is of {@code a-1.yaml}. */
     String manifestNamed(String sent) {
-        return namesOfStarters().filter(name -> name.endsWith(".yaml") && sent.contains(name.replace(".yaml", ""))).findFirst()
-            .orElse(sent);
+        return Stream.concat(namesOfStarters(), Stream.of(RECORD))
+            .filter(name -> name.endsWith(".yaml") && sent.contains(name.replace(".yaml", ""))).findFirst().orElse(sent);
     }
 
     boolean isNameOfStarter(String file) {
@@ -73,16 +80,17 @@ final class SubmissionReader {
         var notes = new ArrayList<String>();
         var sheet = sheet(clone, notes);
         var progress = progress(clone, notes);
-        var tasks = sheet == CoverSheet.NONE ? progress.earlierRecord().given() : sheet.readTasksGiven(notes);
+        var earlier = sheet == CoverSheet.NONE ? progress.earlierRecord() : ProjectRecord.ofTasks(sheet.readTasksGiven(notes));
         var found = new ArrayList<Submission>();
         for (var project : labFolders()) {
-            var lab = labOf(project, sheet, progress);
+            var lab = labOf(project, clone, sheet, progress);
             var theirs = lab.in(clone);
             var written = written(theirs, lab);
             if (!written.isEmpty() || lab.lab().equals(sheet.lab())) {
                 var edition = sheet.edition() > 0 ? sheet.edition() : edition(theirs, progress, lab);
                 var given = sheet == CoverSheet.NONE ? progress.lab(lab.lab()).givenSteps() : sheet.given();
-                var work = new Submission.Work(written, missing(theirs, lab), given, tasks);
+                var record = Submission.Work.merged(earlier, ProjectRecord.in(theirs.sourceRoot()).orElse(earlier));
+                var work = new Submission.Work(written, missing(theirs, lab), given, record);
                 found.add(edition != lab.file().edition() ? Submission.rejected(file, sheet, lab, otherEdition(edition, lab))
                     : new Submission(file, Sender.NONE, sheet, lab, work, notes, null));
             }
@@ -91,14 +99,30 @@ final class SubmissionReader {
         return wanted.isEmpty() ? List.of(Submission.rejected(file, sheet, only, nothingWanted(found))) : wanted;
     }
 
-    /** Several labs can share a project. It is graded once: for the lab that is named, or else the last one begun. */
-    private CourseLab labOf(String project, CoverSheet sheet, Progress progress) {
+    /**
+     * Several labs can share a project. It is graded once: for the lab that is named, or else for the one that it has reached.
+     * Only at the task pace does {@code lab} record every step, so at the others, the last lab begun is the better guide.
+     */
+    private CourseLab labOf(String project, Repository clone, CoverSheet sheet, Progress progress) {
         var labs = starters.keySet().stream().filter(lab -> lab.home().endsWith(project)).toList();
-        return Stream.of(labs.stream().filter(lab -> lab.equals(only)),
-                labs.stream().filter(lab -> lab.lab().equals(sheet.lab())),
-                labs.stream().filter(lab -> progress.lab(lab.lab()).isStarted()).reduce((earlier, later) -> later).stream(),
-                labs.stream())
-            .flatMap(candidates -> candidates).findFirst().orElseThrow();
+        var sources = labs.get(0).in(clone).sourceRoot();
+        var isRecorded = ProjectRecord.in(sources).filter(record -> record.pace() == Pace.TASKS).isPresent();
+        return labs.stream().filter(lab -> lab.equals(only)).findFirst()
+            .or(() -> labs.stream().filter(lab -> lab.lab().equals(sheet.lab())).findFirst())
+            .or(() -> labs.stream().filter(lab -> !isRecorded && progress.lab(lab.lab()).isStarted())
+                .reduce((earlier, later) -> later))
+            .orElseGet(() -> reached(labs, sources));
+    }
+
+    private static CourseLab reached(List<CourseLab> labs, Path sources) {
+        try {
+            if (labs.get(0) instanceof OwnBrokerLab own && MarkedLayer.sourceFiles(sources).size() > 1) {
+                return labs.get(own.shared().read(sources, Map.of()).position().step().lab() - OwnBrokerSource.FIRST_LAB);
+            }
+            return labs.get(0);
+        } catch (IOException | LabException beyondLimits) {
+            return labs.get(0);                                 // whose grade gives the reason
+        }
     }
 
     private static String nothingWanted(List<Submission> others) {
@@ -132,6 +156,7 @@ final class SubmissionReader {
     private Map<String, String> written(CourseLab theirs, CourseLab ours) throws IOException {
         var texts = TextFiles.sourcesIn(theirs.sourceRoot());
         texts.values().removeIf(String::isBlank);
+        texts.remove(ProjectRecord.PATH);
         texts.entrySet().removeAll(starters.get(ours).entrySet());
         if (!texts.isEmpty()) {
             ifReadable(() -> theirs.starters().changed()).ifPresent(texts.keySet()::retainAll);

@@ -14,7 +14,7 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.TaskJudge;
 import brokerfromscratch.lab.tasks.TaskResult;
@@ -112,10 +112,9 @@ final class SubmissionRunner {
         }
     }
 
-    /** @param given what {@code lab} gave for each task */
-    Tasks tasks(OwnBrokerLab lab, Map<String, String> sources, Map<String, Given> given) throws IOException {
+    Tasks tasks(OwnBrokerLab lab, Map<String, String> sources, ProjectRecord record) throws IOException {
         var ours = lab.check();
-        var file = fileFor(List.of(lab.lab(), sources, given, lab.pieces().tasks().stream().map(Piece::id).toList(),
+        var file = fileFor(List.of(lab.lab(), sources, record, lab.pieces().tasks().stream().map(Piece::id).toList(),
             TextFiles.sourcesIn(ours.checks()), TextFiles.sourcesIn(ours.finished())));
         var before = read(file, Tasks.class).filter(tasks -> tasks.results() != null && !tasks.isDoubtful());
         if (before.isPresent()) {
@@ -123,7 +122,9 @@ final class SubmissionRunner {
         }
         var folder = Files.createTempDirectory(work, "tasks");
         try {
-            var judge = new TaskJudge(lab, TextFiles.writeAll(folder.resolve("sent"), sources), given, folder);
+            var sent = TextFiles.writeAll(folder.resolve("sent"), sources);
+            record.writeTo(sent);
+            var judge = new TaskJudge(lab, sent, Map.of(), folder);
             var hasFinished = judge.test();
             return save(new Tasks(judge.results(), !hasFinished), file);
         } finally {

@@ -18,7 +18,7 @@ final class TaskTable {
     static final String CSV = "tasks.csv";
 
     private static final String RULES = "Each task is tested on its own, with our answers in place of any other open or failing "
-        + "tasks. The course provides the code around the tasks. These results don't change the points.";
+        + "tasks. The course provides the code around the tasks.";
 
     private TaskTable() {}
 
@@ -29,7 +29,7 @@ final class TaskTable {
         return term.rows().stream().filter(row -> labs.contains(row.grade().lab())).toList();
     }
 
-    static String csv(List<Term.Row> rows) {
+    static String csv(List<Term.Row> rows, Roster roster) {
         var tasks = distinct(rows, Grade::tasks);
         var columns = GradeTable.firstColumns();
         columns.put("solved", row -> solved(row.grade().tasksOfLab()));
@@ -39,12 +39,19 @@ final class TaskTable {
         tasks.forEach(task -> columns.put(task.id(), row -> find(row, task).map(TaskTable::score).orElse(null)));
         tasks.forEach(task ->
             columns.put(task.id() + " state", row -> find(row, task).map(found -> found.state().inWords()).orElse(null)));
-        columns.put("remarks", row -> row.grade().tasks().stream().filter(task -> !task.remark().isEmpty())
-            .collect(Collectors.groupingBy(TaskResult::remark, LinkedHashMap::new,
-                Collectors.mapping(TaskResult::id, Collectors.joining(", "))))
-            .entrySet().stream().map(each -> each.getValue() + ": " + each.getKey() + ".").collect(Collectors.joining(" ")));
+        columns.put("remarks", row -> remarks(row.grade().tasks(), TaskResult::id));
         columns.put("notes", Term.Row::notes);
+        columns.put("id", row -> roster.detail(row.people(), Roster.Person::id));
+        columns.put("email", row -> roster.detail(row.people(), Roster.Person::address));
         return TableEscapes.csv(rows, columns);
+    }
+
+    /** Returns each remark once, after the names of the tasks that have it. */
+    static String remarks(List<TaskResult> tasks, Function<TaskResult, String> name) {
+        return tasks.stream().filter(task -> !task.remark().isEmpty())
+            .collect(Collectors.groupingBy(TaskResult::remark, LinkedHashMap::new,
+                Collectors.mapping(name, Collectors.joining(", "))))
+            .entrySet().stream().map(each -> each.getValue() + ": " + each.getKey() + ".").collect(Collectors.joining(" "));
     }
 
     private static Long solved(List<TaskResult> tasks) {
@@ -55,18 +62,17 @@ final class TaskTable {
         return tasks.isEmpty() ? null : tasks.size();
     }
 
-    /** Returns null if the task could not be judged, which is not the same as a wrong answer. */
     private static Integer score(TaskResult task) {
-        return switch (task.state()) {
-            case SOLVED -> 1;
-            case FAILING, OPEN, FILLED_IN_BY_US -> 0;
-            case NOT_TESTED, NOT_FOUND -> null;
-        };
+        return task.state().isJudged() ? Integer.valueOf(task.state() == State.SOLVED ? 1 : 0) : null;
+    }
+
+    private static String rules(boolean areCounted) {
+        return RULES + (areCounted ? "" : " These results don't change the points.");
     }
 
     /** Returns the instructor's table for the rows of one lab, or an empty text if it has no tasks. */
     static String ofClass(List<Term.Row> rows) {
-        var tasks = distinct(rows, Grade::tasksOfLab);
+        var tasks = distinct(rows, Grade::tasksShown);
         return tasks.isEmpty() ? "" : """
             <h3>Tasks</h3>
             <p>%s For a spreadsheet: <a href="%s">%2$s</a>.</p>
@@ -75,7 +81,8 @@ final class TaskTable {
             <tbody>
             %s</tbody>
             </table></div>
-            """.formatted(RULES, CSV, each(tasks, task -> "<th>%s<small>%d solved</small></th>".formatted(
+            """.formatted(rules(rows.stream().anyMatch(row -> row.grade().countsTasks())), CSV,
+            each(tasks, task -> "<th>%s<small>%d solved</small></th>".formatted(
                 html(task.method()).replace(".", ".<wbr>"),
                 TaskResult.count(rows.stream().flatMap(row -> find(row, task).stream()).toList(), State.SOLVED))),
             each(rows, row -> row(row, tasks)));
@@ -83,7 +90,7 @@ final class TaskTable {
 
     private static String row(Term.Row row, List<TaskResult> tasks) {
         var grade = row.grade();
-        var earlier = grade.tasks().stream().filter(task -> !grade.tasksOfLab().contains(task)).collect(Collectors.groupingBy(
+        var earlier = grade.tasks().stream().filter(task -> !grade.tasksShown().contains(task)).collect(Collectors.groupingBy(
             TaskResult::state, TreeMap::new, Collectors.mapping(TaskResult::method, Collectors.joining(", "))));
         var isFromOlderBook = !grade.scores().isEmpty() && grade.tasks().isEmpty();
         var withoutScore = isFromOlderBook ? "grade it again" : grade.scores().isEmpty() ? grade.state().inWords() : "";
@@ -95,8 +102,10 @@ final class TaskTable {
 
     /** Returns the table for one person's page, or an empty text if the lab has no tasks. */
     static String ofPerson(Grade grade) {
-        return grade.tasks().isEmpty() ? "" : "<h3>Tasks</h3>\n<p>%s</p>\n<table class=\"steps tasks\">\n%s</table>\n".formatted(
-            RULES, each(grade.tasks(), task -> "<tr><th scope=\"row\">lab %s<small>step %d</small></th>%s<td>%s</td></tr>\n"
+        var tasks = grade.countsTasks() ? grade.counted() : grade.tasks();
+        return tasks.isEmpty() ? "" : "<h3>Tasks</h3>\n<p>%s</p>\n<table class=\"steps tasks\">\n%s</table>\n".formatted(
+            rules(grade.countsTasks()),
+            each(tasks, task -> "<tr><th scope=\"row\">lab %s<small>step %d</small></th>%s<td>%s</td></tr>\n"
                 .formatted(html(task.lab()), task.step(), cell(task, ""), html(task.method()) + small(task.remark()))));
     }
 

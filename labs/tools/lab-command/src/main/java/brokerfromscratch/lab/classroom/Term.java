@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.tasks.TaskResult;
 import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,7 +88,8 @@ final class Term {
     private static Stream<String> alsoSent(Grade other, Grade best) {
         return other.origin().hash().equals(best.origin().hash()) ? Stream.empty()
             : Stream.of("Also sent: %s (%s%s).".formatted(other.origin().file(), other.result(),
-                other.taskScore().map(score -> "; " + score.inWords() + " tasks solved").orElse("")));
+                other.taskScore().filter(any -> !other.countsTasks()).map(score -> "; " + score.inWords() + " tasks solved")
+                    .orElse("")));
     }
 
     private Stream<String> ofOrigin(Grade.Origin origin) {
@@ -130,6 +132,12 @@ final class Term {
         return rows.stream().map(row -> row.grade.lab()).filter(lab -> !lab.isEmpty()).distinct().sorted().toList();
     }
 
+    /** Returns the tasks that earn a lab's points, as in one of its rows. Empty if its checks do. */
+    List<TaskResult> tasksCountedIn(String lab) {
+        return rows.stream().map(Row::grade).filter(grade -> grade.lab().equals(lab) && grade.countsTasks()).findFirst()
+            .map(Grade::counted).orElse(List.of());
+    }
+
     List<String> everybody() {
         return List.copyOf(byPerson.keySet());
     }
@@ -163,10 +171,11 @@ final class Term {
         return withMostChecks.values().stream().map(part).flatMap(Optional::stream).mapToInt(Grade.Score::maxPoints).sum();
     }
 
-    /** Returns the notes of a row on whose work it is, on lateness, and on our share of the code. */
+    /** Returns the notes of a row on whose work it is, on lateness, and on our share of the code or the unjudged tasks. */
     String notesInTotals(Row row) {
         return row.grade.state() == Grade.State.MISSING ? ""
-            : Stream.concat(ofOrigin(row.grade.origin()), Stream.of(row.grade.ourShare())).filter(note -> !note.isEmpty())
-                .collect(Collectors.joining(" "));
+            : Stream.concat(ofOrigin(row.grade.origin()),
+                    Stream.of(row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare()))
+                .filter(note -> !note.isEmpty()).collect(Collectors.joining(" "));
     }
 }

@@ -8,7 +8,8 @@
  *             and, if the roster is a platform's Export, an ImportFile for each lab
  * </pre>
  *
- * <p>In labs 31 to 38, a Grade also has a result for each task, which TaskTable shows.
+ * <p>In labs 31 to 38, a Grade also has a result for each task, which TaskTable shows. With {@code --tasks}, TaskMarks
+ * turns those results into the points before the Term is made.
  *
  * <p>Only the participant's sources run. Checks, signatures and finished layers are those of the clone that grades.
  */

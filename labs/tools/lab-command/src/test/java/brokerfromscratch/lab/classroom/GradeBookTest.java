@@ -121,7 +121,8 @@ class GradeBookTest {
         var scores = Map.of(Grade.MOMENT, new Grade.Score("", 1, 1), 1, new Grade.Score("", 5, 5), 2, new Grade.Score("", 1, 4));
         var older = new Grade(grade("02-a", "A", 0).origin(), "02-a", Grade.State.CORE_GREEN, scores, null, List.of(), List.of(),
             Grade.Copies.NONE);
-        TextFiles.write(out.resolve("book/02-a.json"), TextFiles.JSON.writeValueAsBytes(new GradeBook.Page(1, List.of(older))));
+        TextFiles.write(out.resolve("book/02-a.json"),
+            TextFiles.JSON.writeValueAsBytes(new GradeBook.Page(1, List.of(older), false)));
         run();
 
         assertThat(totals()).containsExactly("A,,7,10,7,,");
