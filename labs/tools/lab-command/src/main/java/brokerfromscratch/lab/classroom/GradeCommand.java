@@ -246,8 +246,9 @@ public final class GradeCommand implements Callable<Integer> {
                 .ifPresent(grade -> terminal.tell("no mark", "%s: %s", person, grade.firstFailure())));
         }
         if (!byTasks && grades.stream().anyMatch(grade -> grade.taskScore().isPresent())) {
-            terminal.say("%nThese points come from the checks: our code passes them, and one open task can fail them all.%n"
-                + "If your class works task by task, add --tasks to count the solved tasks instead.");
+            terminal.say("");
+            terminal.say("These points come from the checks: our code passes them, and one open task can fail nearly all.");
+            terminal.say("If your class works task by task, add --tasks to count the solved tasks instead.");
         }
     }
 
