@@ -241,6 +241,10 @@
     replaces: |
       return readAll(asked);
 
+  - name: is-full
+    file: ReadRequests.java
+    from: "boolean isFull("
+
   - name: notify
     file: State.java
     from: "notifyAll();"

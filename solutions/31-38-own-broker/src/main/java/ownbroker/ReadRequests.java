@@ -54,11 +54,29 @@ record ReadRequests(Topics topics, State state) {
         var asked = request.data(FetchRequestData.class);
         var deadlineMs = State.nowMs() + asked.maxWaitMs();
         var response = readAll(asked);
-        while (!isEnough(response, asked.minBytes()) && State.nowMs() < deadlineMs) {
+        while (!isEnough(response, asked.minBytes()) && !isFull(response, asked)
+                && State.nowMs() < deadlineMs) {
             state.await(deadlineMs - State.nowMs());
             response = readAll(asked);
         }
         return response;
+    }
+
+    /** Returns true if a size limit has kept records out, which waiting would only delay. */
+    private static boolean isFull(FetchResponseData response, FetchRequestData asked) {
+        var results = response.responses().stream()
+            .flatMap(topic -> topic.partitions().stream()).iterator();
+        for (var topic : asked.topics()) {
+            for (var partition : topic.partitions()) {
+                var result = results.next();
+                var nextOffset = FetchResponse.recordsOrFail(result).lastBatch()
+                    .map(last -> last.lastOffset() + 1).orElse(partition.fetchOffset());
+                if (nextOffset < result.highWatermark()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns true if the consumer should get this response now. */
