@@ -1,5 +1,5 @@
 seen: "The loop runs over the map that it changes"
 task: expire
-replace: "List.copyOf(members.values())"
-with: "members.values()"
+replace: "expired.add(member.id)"
+with: "leave(member.id)"
 message: "ConcurrentModificationException"

@@ -1,5 +1,5 @@
 seen: "The others are not told about a removed member"
 task: expire
-replace: "leave(member.id)"
-with: "members.remove(member.id)"
+replace: "this::leave"
+with: "members::remove"
 message: "new owner"

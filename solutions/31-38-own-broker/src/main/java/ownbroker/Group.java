@@ -1,5 +1,6 @@
 package ownbroker;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -153,14 +154,17 @@ final class Group {
     /** Removes the members that are silent, and those that keep all others waiting. */
     void expireMembers() {
         var nowMs = State.nowMs();
-        for (var member : List.copyOf(members.values())) {
+        List<String> expired = new ArrayList<>();
+        for (var member : members.values()) {
             var isSilent = nowMs > member.sessionEndsAtMs;
             var isLate = phase != Phase.STABLE
                 && nowMs > phaseBeganMs + member.request.rebalanceTimeoutMs();
             if (!member.isWaiting && (isSilent || isLate)) {
-                leave(member.id);
+                expired.add(member.id);
             }
         }
+        // A removal can begin a new phase, so we judge all members before the first one.
+        expired.forEach(this::leave);
     }
 
     boolean isEmpty() {
