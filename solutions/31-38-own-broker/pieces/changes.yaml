@@ -20,3 +20,8 @@
   36: [set-vote, majority, election-tick, start-ticks, check-timer, vote, recent-majority]
   37: [has-news, send-early, accept, raft-passes-answers, fits, store]
   38: [replace-entries, is-newer, make-room]
+
+11:
+  31: [validate]
+  33: [fetch-waits, is-full]
+  35: [expire]
