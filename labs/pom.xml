@@ -77,6 +77,11 @@
         <configuration>
           <includes>
             <include>**/*Check.java</include>
+            <!-- Maven's usual names, for the small broker's quick tests and for your own -->
+            <include>**/Test*.java</include>
+            <include>**/*Test.java</include>
+            <include>**/*Tests.java</include>
+            <include>**/*TestCase.java</include>
           </includes>
           <!-- the broker survives an exception of your code in a request, and only these two loggers show it -->
           <systemPropertyVariables>
