@@ -186,6 +186,7 @@
     file: Settings.java
     from: "Node self()"
     task: true
+    test: AddressTest
     alternative: |
       var address = listener();
       if (!file.getProperty("advertised.listeners", "").isBlank()) {
@@ -271,6 +272,7 @@
     file: Topics.java
     from: "Errors validate("
     task: true
+    test: NewTopicTest
     alternative: |
       if (existing.stream().anyMatch(name::equals)) {
           return Errors.TOPIC_ALREADY_EXISTS;

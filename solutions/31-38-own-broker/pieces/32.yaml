@@ -79,6 +79,7 @@
     file: Partition.java
     from: "long storeBatch("
     task: true
+    test: PartitionTest
     alternative: |
       var first = endOffset();
       var last = first + batch.lastOffset() - batch.baseOffset();
@@ -133,6 +134,7 @@
     file: Partition.java
     from: "> batchesFrom("
     task: true
+    test: PartitionTest
     alternative: |
       var needed = new java.util.ArrayDeque<MemoryRecords>();
       for (var entry : byLastOffset.descendingMap().entrySet()) {
@@ -200,6 +202,7 @@
     file: Partition.java
     from: "boolean maySend("
     task: true
+    test: FetchLimitTest
     alternative: |
       long room = (long) maxBytes - usedBytes;
       if (atLeastOne && usedBytes < 1) {

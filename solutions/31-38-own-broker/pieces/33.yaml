@@ -123,6 +123,7 @@
     file: SingleNode.java
     from: "> commitEntry("
     task: true
+    test: CommitTest
     alternative: |
       try {
           return entry.applyTo(state);
@@ -155,6 +156,7 @@
           }
       }
     task: true
+    test: TornJournalTest
     alternative: |
       for (var left = file.length(); left >= HEADER_BYTES; left = file.length() - end()) {
           file.seek(end() + LENGTH_AT);
@@ -190,6 +192,7 @@
     file: Sequences.java
     from: "originalOf("
     task: true
+    test: SequencesTest
     alternative: |
       for (var stored : fromSameProducer(batch)) {
           var hasSameCount = stored.countOrNull().equals(batch.countOrNull());
@@ -203,6 +206,7 @@
     file: Sequences.java
     from: "void requireNext("
     task: true
+    test: SequencesTest
     alternative: |
       if (!batch.hasProducerId()) {
           return;
@@ -253,6 +257,7 @@
     file: ReadRequests.java
     from: "boolean isEnough("
     task: true
+    test: WaitingFetchTest
     alternative: |
       var missing = minBytes;
       for (var topic : response.responses()) {

@@ -63,6 +63,7 @@
     file: Offsets.java
     from: "OffsetFetchResponsePartition fetchOne("
     task: true
+    test: CommittedOffsetTest
     alternative: |
       var last = committed.getOrDefault(key, new OffsetCommitRequestPartition().setCommittedOffset(-1));
       return new OffsetFetchResponsePartition().setPartitionIndex(key.partition())
@@ -117,6 +118,7 @@
     file: Group.java
     from: "void beginGeneration("
     task: true
+    test: GenerationTest
     alternative: |
       var all = new java.util.ArrayList<>(members.values());
       var newestWish = sharedProtocol(all.get(all.size() - 1).request).get();

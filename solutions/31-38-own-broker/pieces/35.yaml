@@ -62,6 +62,7 @@
     file: Group.java
     from: "void rebalance()"
     task: true
+    test: RebalanceTest
     alternative: |
       var missing = members.values().stream().filter(member -> !member.hasRejoined).count();
       if (members.isEmpty()) {
@@ -132,6 +133,7 @@
     file: Group.java
     from: "void expireMembers("
     task: true
+    test: ExpiryTest
     alternative: |
       var someoneLeft = members.values().removeIf(member -> {
           var deadlineMs = phase == Phase.STABLE ? member.sessionEndsAtMs
@@ -211,6 +213,7 @@
     file: Group.java
     from: "void requireRightToCommit("
     task: true
+    test: ZombieTest
     alternative: |
       if (members.containsKey(memberId)) {
           if (memberGeneration != generation) {

@@ -270,6 +270,7 @@
     file: Election.java
     from: "void checkTimer("
     task: true
+    test: ElectionTimerTest
     alternative: |
       if (role == Role.LEADER || State.nowMs() < deadlineMs) {
           return;
@@ -284,6 +285,7 @@
     from: "boolean voteFor("
     runs: true
     task: true
+    test: ElectionTest
     alternative: |
       if (votedFor != Cluster.NOBODY && votedFor != candidate) {
           return false;
@@ -355,6 +357,7 @@
       }
     runs: true
     task: true
+    test: ElectionTest
     alternative: |
       supportedAtMs.values().removeIf(atMs -> atMs + SUPPORT_LASTS_MS <= State.nowMs());
       var silent = voters - 1 - supportedAtMs.size();

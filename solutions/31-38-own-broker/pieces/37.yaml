@@ -124,6 +124,7 @@
     file: Replication.java
     from: "boolean fits("
     task: true
+    test: FollowerTest
     alternative: |
       if (excerpt.start() == 0) {
           return true;
@@ -135,6 +136,7 @@
     file: Replication.java
     from: "void store("
     task: true
+    test: FollowerTest
     alternative: |
       var missing = excerpt.entries().stream().skip(size() - excerpt.start()).toList();
       for (var entry : missing) {
@@ -147,6 +149,7 @@
     file: Replication.java
     from: "void onRefused("
     task: true
+    test: ReplicationTest
     alternative: |
       matching.remove(follower);
       var start = sent.start();
@@ -164,6 +167,7 @@
     from: "void onAccepted("
     runs: true
     task: true
+    test: ReplicationTest
     alternative: |
       matching.put(follower, sent.end());
       next.put(follower, sent.end());

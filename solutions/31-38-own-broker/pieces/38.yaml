@@ -19,6 +19,7 @@
     from: "boolean hasCommittedIn("
     runs: true
     task: true
+    test: FailoverTest
     alternative: |
       for (int index = committed - 1; index >= 0 && journal.termAt(index) >= someTerm; index--) {
           if (journal.termAt(index) == someTerm) {
@@ -44,6 +45,7 @@
     file: Replication.java
     from: "boolean isNewerThan("
     task: true
+    test: FailoverTest
     alternative: |
       var byAge = java.util.Comparator.comparingInt(Excerpt::termBefore).thenComparingInt(Excerpt::end);
       return byAge.compare(journalEnd(), otherEnd) > 0;
@@ -53,6 +55,7 @@
     from: "void makeRoomFor("
     runs: true
     task: true
+    test: FailoverTest
     alternative: |
       var index = excerpt.start();
       for (var entry : excerpt.entries()) {

@@ -76,7 +76,7 @@ class QuickTestsTest {
     @DisplayName("names the line of a stub, without a stack trace")
     void stub() throws IOException {
         var sources = write(with(REFUSED, REFUSED.task().stub()));
-        var line = Files.readAllLines(sources.resolve(REFUSED.path())).indexOf(REFUSED.task().stub().get(0)) + 1;
+        var line = Files.readAllLines(sources.resolve(REFUSED.path())).indexOf(REFUSED.task().stub().get(1)) + 1;
 
         var report = tests.ofTasks(sources, List.of(REFUSED));
 

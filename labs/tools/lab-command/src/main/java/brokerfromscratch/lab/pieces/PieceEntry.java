@@ -15,7 +15,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 /** A piece as a file such as {@code pieces/31.yaml} describes it. labs/MAKING-A-LAB.md explains the fields. */
 record PieceEntry(int lab, int step, int number, boolean endsStep, Map<String, Object> fields) {
     private static final List<String> FIELDS =
-        List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs", "task", "alternative");
+        List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs", "task", "alternative", "test");
 
     static List<PieceEntry> readAll(Path yaml) throws IOException {
         var lab = Integer.parseInt(yaml.getFileName().toString().replace(".yaml", ""));
@@ -65,7 +65,7 @@ record PieceEntry(int lab, int step, int number, boolean endsStep, Map<String, O
             var added = after.code().subList(range.start() + kept, range.end());
             return new Piece(lab, step, number, text("name"), file(), range.start() + kept, removed.subList(kept, removed.size()),
                 added, endsStep || Boolean.parseBoolean(text("runs")), after,
-                Boolean.parseBoolean(text("task")) ? Task.of(added, text("alternative")) : null);
+                Boolean.parseBoolean(text("task")) ? Task.of(added, text("alternative"), text("test")) : null);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("pieces/%d.yaml, piece %s: %s".formatted(lab, text("name"), e.getMessage()), e);
         }

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
  *
  * @param signature   up to the opening brace
  * @param alternative another correct body, which proves that the rest of the program doesn't depend on ours
+ * @param test        the simple name of the class with its quick tests
  */
-public record Task(List<String> signature, List<String> body, List<String> alternative) {
+public record Task(List<String> signature, List<String> body, List<String> alternative, String test) {
     /** The start of the message that a stub throws. The method's name follows. */
     public static final String YOUR_TURN = "Your turn: ";
 
@@ -18,7 +19,7 @@ public record Task(List<String> signature, List<String> body, List<String> alter
     private static final String END = "    }";
 
     /** @param added the lines of a piece, which must be one method with its comment */
-    static Task of(List<String> added, String alternative) {
+    static Task of(List<String> added, String alternative, String test) {
         var method = String.join("\n", added).stripTrailing().lines().dropWhile(line -> line.matches("\\s*([/*@].*)?")).toList();
         var bodyStart = 1 + (int) method.stream().takeWhile(line -> !line.endsWith("{")).count();
         if (method.indexOf(END) != method.size() - 1 || bodyStart >= method.size() || !method.get(0).matches("[^=]+\\(.*")) {
@@ -27,7 +28,10 @@ public record Task(List<String> signature, List<String> body, List<String> alter
         if (alternative.isBlank()) {
             throw new IllegalArgumentException("a task needs a second correct answer, in `alternative`");
         }
-        return new Task(method.subList(0, bodyStart), method.subList(bodyStart, method.size() - 1), bodyOf(alternative));
+        if (test.isBlank()) {
+            throw new IllegalArgumentException("a task needs the class of its quick tests, in `test`");
+        }
+        return new Task(method.subList(0, bodyStart), method.subList(bodyStart, method.size() - 1), bodyOf(alternative), test);
     }
 
     /** Indents some statements as the body of a method. */
@@ -40,9 +44,10 @@ public record Task(List<String> signature, List<String> body, List<String> alter
         return signature.get(0).replaceFirst(".*?(\\w+)\\(.*", "$1");
     }
 
-    /** Returns the body that the reader starts with. */
+    /** Returns the body that the reader starts with. An IDE lists its comment, and can't find the test in any other way. */
     public List<String> stub() {
-        return bodyOf("throw new UnsupportedOperationException(\"" + YOUR_TURN + method() + "\");");
+        return bodyOf("// TODO: write this method. Its test is " + test + ".\n"
+            + "throw new UnsupportedOperationException(\"" + YOUR_TURN + method() + "\");");
     }
 
     /** Returns true if some code still throws this task's stub, whatever else it does. A stub in a comment doesn't count. */

@@ -46,7 +46,8 @@ class PiecesTest {
     private static final String TASK = """
         1:
           - {name: names, file: Names.java}
-          - {name: size, file: Names.java, from: "int size(", task: true, alternative: "var all = names;\\nreturn all.size();"}
+          - {name: size, file: Names.java, from: "int size(", task: true, test: SizeTest,
+             alternative: "var all = names;\\nreturn all.size();"}
         """;
 
     @TempDir
@@ -90,7 +91,8 @@ class PiecesTest {
         var other = pieces.withAlternatives();
 
         assertThat(pieces.withStubs().programAfter(31, 2).values()).containsExactly(
-            source.replace("return names.size()", "throw new UnsupportedOperationException(\"Your turn: size\")"));
+            source.replace("return names.size()", "// TODO: write this method. Its test is SizeTest.\n"
+                + "        throw new UnsupportedOperationException(\"Your turn: size\")"));
         assertThat(other.named(31, "size").added()).endsWith("        var all = names;", "        return all.size();", "    }");
         assertThat(other.named(31, "later").before()).isEqualTo(other.named(31, "size").after());
     }
@@ -113,6 +115,7 @@ class PiecesTest {
         {name: a, file: Other.java}                        | piece a: there is no Other.java
         {name: a, file: Names.java, task: true}            | a task must add exactly one method
         {name: a, file: Names.java, from: int, task: true} | a second correct answer
+        {name: a, file: Names.java, from: int, task: true, alternative: b} | the class of its quick tests
         {name: a}, {name: a}                               | a name of its own, but one has 'a'
         {file: Names.java}                                 | needs a name
         a text                                             | a list of pieces for each step
@@ -132,6 +135,15 @@ class PiecesTest {
         assertThat(pieces.programAfter(31, 0)).isEqualTo(OwnBrokerSource.EMPTY.files());
         assertThat(pieces.programAfter(38, 3)).hasSameSizeAs(MarkedLayer.sourceFiles(sources))
             .allSatisfy((name, text) -> assertThat(sources.resolve(name)).hasContent(text));
+    }
+
+    @Test
+    @DisplayName("name in each stub of our broker the class that tests it")
+    void ourTests() {
+        var tests = OURS.resolve("../../labs/31-38-own-broker/src/test/java/ownbroker/checks/rules");
+
+        assertThat(Pieces.read(OURS).tasks()).allSatisfy(task ->
+            assertThat(tests.resolve(task.task().test() + ".java")).content().contains("@Tag(\"" + task.id() + "\")"));
     }
 
     private Pieces read(String source, String pieces) throws IOException {
