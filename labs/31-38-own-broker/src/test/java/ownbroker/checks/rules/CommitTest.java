@@ -11,14 +11,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("33")
 @Tag("33-commit-entry")
 @DisplayName("Lab 33, step 1: SingleNode.commitEntry")
 class CommitTest extends Scenario {
-    @RegisterExtension
-    private final RecordingDisk disk = new RecordingDisk();
     private Path data;
     private Path forced;
     private Yours node;
@@ -27,7 +24,7 @@ class CommitTest extends Scenario {
     void start() throws IOException {
         Yours.need("SingleNode", "journal");
         data = newFolder();
-        forced = disk.keepForced(data, newFolder());
+        forced = sandbox.keepForced(data, newFolder());
         node = nodeIn(data);
     }
 
@@ -81,6 +78,13 @@ class CommitTest extends Scenario {
             "The request failed, but it had already changed the state. The replay must repeat that.");
     }
 
+    @Test
+    @Order(5)
+    @DisplayName("every kind of change is made once and is safe, in generated situations")
+    void generated() throws IOException {
+        new CommitSituations(this).commitEntry();
+    }
+
     private Object create(String topic) {
         var request = Yours.callStatic("Request", "parse", (Object) request(topic));
         // An entry hides exceptions, so look for an earlier open task first.
@@ -90,7 +94,7 @@ class CommitTest extends Scenario {
     }
 
     private Yours restartIn(Path folder) throws IOException {
-        disk.losePower();
+        sandbox.losePower();
         close(node.part("journal"));
         return nodeIn(folder);
     }

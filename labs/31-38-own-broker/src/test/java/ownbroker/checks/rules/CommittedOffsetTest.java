@@ -1,5 +1,6 @@
 package ownbroker.checks.rules;
 
+import java.io.IOException;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
@@ -57,6 +58,13 @@ class CommittedOffsetTest extends Scenario {
         var why = "A response has many results, and this field tells the consumer which partition each is for.";
         expect("partitionIndex", 2, fetch("monitors", 2).partitionIndex(), why);
         expect("partitionIndex", 1, fetch("billing", 1).partitionIndex(), why);
+    }
+
+    @Test
+    @Order(4)
+    @DisplayName("each group gets its own last commit, in generated situations")
+    void generated() throws IOException {
+        new OffsetSituations(this).fetchOne();
     }
 
     private void createTopic() {

@@ -2,6 +2,7 @@ package ownbroker.checks.rules;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.DisplayName;
@@ -28,6 +29,14 @@ class ElectionTest extends Scenario {
         var message = Yours.create("Message", fields.toArray());
         tell("A message is written and read again.");
         expect("parse", message.object(), message.call("parse", message.call("toBytes")), "Both need the same order of fields.");
+        if (Yours.has("Message", "excerpt")) {
+            var entries = List.of(Yours.create("Entry", 6, new byte[] {1, 2, 3}).object(),
+                Yours.create("Entry", 8, new byte[0]).object());
+            fields.set(3, Yours.create("Excerpt", 5, 4, 3, entries));
+            message = Yours.create("Message", fields.toArray());
+            expect("the entries", "[6: [1, 2, 3], 8: []]", entriesIn(message.get("parse", message.call("toBytes"))),
+                "Each entry needs its term and its request.");
+        }
     }
 
     @Test
@@ -65,6 +74,10 @@ class ElectionTest extends Scenario {
         tell("It sees a message of term 7.");
         election.call("observe", 7);
         expect("role and term", "FOLLOWER 7", election.call("role") + " " + election.call("term"), "A higher term always wins.");
+        expect("votedFor", -1, election.read("votedFor", Integer.class), "Each term has a new vote.");
+        tell("It sees a late message of term 6.");
+        election.call("observe", 6);
+        expect("term()", 7, election.call("term"), "observe ignores a lower term.");
     }
 
     @Test
@@ -108,17 +121,16 @@ class ElectionTest extends Scenario {
     @DisplayName("a vote goes through setVote")
     void throughSetVote() throws IOException {
         var election = voter(settings(1, 3));
-        // Until step 3 adds the file, the only trace of setVote is that it empties this map.
-        election.<Long>byNode("supportedAtMs").put(3, 0L);
+        var before = sandbox.callsOf("Election.setVote");
         ask(election, 2, true, "Its vote was still free.");
-        require(election.byNode("supportedAtMs").isEmpty(), "setVote was not called.",
+        require(sandbox.callsOf("Election.setVote") > before, "setVote was not called.",
             "From step 3 on, it saves the vote. Without it, node 1 could restart and vote again in term 4.");
     }
 
     @Test
     @Order(8)
     @Tag("36-recent-majority")
-    @DisplayName("a candidate wins with more than half of all nodes")
+    @DisplayName("a candidate wins as soon as no rival can")
     void majority() throws IOException {
         Yours.need("Election", "SUPPORT_LASTS_MS");
         for (int voters = 3; voters <= 5; voters++) {
@@ -129,7 +141,8 @@ class ElectionTest extends Scenario {
                     support(election, votes);
                 }
                 expect("hasWon()", 2 * votes > voters, election.call("hasWon"),
-                    "With its own vote, it has %d of %d. A majority is more than half.".formatted(votes, voters));
+                    "With its own vote, it has %d of %d. ".formatted(votes, voters)
+                        + (2 * votes > voters ? "No rival can get as many." : "A rival could get just as many."));
             }
         }
     }
@@ -166,6 +179,7 @@ class ElectionTest extends Scenario {
         var election = Yours.create("Election", settings);
         expect("term()", 4, election.call("term"), "setVote saves the term, and the constructor reads it.");
         ask(election, 3, false, "It has voted twice. voteFor must go through setVote, and the constructor must read the vote.");
+        ask(election, 2, true, "The constructor must read for whom it has voted.");
     }
 
     @Test
@@ -178,11 +192,11 @@ class ElectionTest extends Scenario {
         List.of(2, 3, 4).forEach(node -> support(election, node));
         election.call("lead");
         tell("It leads.");
-        pass(election, LONG_MS);
+        pass(LONG_MS);
         List.of(2, 3).forEach(node -> support(election, node));
-        pass(election, 1_100);
+        pass(1_100);
         expect("hasMajority()", true, election.call("hasMajority"), "Nodes 1, 2 and 3 are still a majority, without node 4.");
-        pass(election, LONG_MS);
+        pass(LONG_MS);
         support(election, 2);
         expect("hasMajority()", false, election.call("hasMajority"), "Nodes 3, 4 and 5 are silent, and may have another leader.");
     }
@@ -196,9 +210,26 @@ class ElectionTest extends Scenario {
         support(election, 2);
         election.call("lead");
         tell("It leads.");
-        pass(election, LONG_MS);
+        pass(LONG_MS);
         election.call("tick");
         expect("role()", "FOLLOWER", election.call("role"), "tick must ask hasMajority, and then restart the timer.");
+        expect("leaderId()", -1, election.call("leaderId"), "It must stop sending clients to itself.");
+    }
+
+    @Test
+    @Order(13)
+    @Tag("36-vote")
+    @DisplayName("a node votes safely, and minds its timer, in generated situations")
+    void generatedVotes() throws IOException {
+        new ElectionSituations(this, "voteFor").voteFor();
+    }
+
+    @Test
+    @Order(14)
+    @Tag("36-recent-majority")
+    @DisplayName("a node knows whether it has a majority, in generated situations")
+    void generatedSupport() throws IOException {
+        new ElectionSituations(this, "SUPPORT_LASTS_MS").hasMajority();
     }
 
     private Yours voter(Yours settings) {
@@ -212,6 +243,11 @@ class ElectionTest extends Scenario {
     private void ask(Yours election, int candidate, boolean expected, String why) {
         tell("Node %d asks for its vote.", candidate);
         expect("voteFor(" + candidate + ")", expected, election.call("voteFor", candidate), why);
+    }
+
+    private static List<String> entriesIn(Yours message) {
+        return ((List<?>) message.get("excerpt").call("entries")).stream().map(entry -> new Yours(entry, entry))
+            .map(entry -> entry.call("term") + ": " + Arrays.toString((byte[]) entry.call("request"))).toList();
     }
 
     private static List<Integer> known(Yours raft) {

@@ -1,6 +1,8 @@
 package ownbroker.checks.rules;
 
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -12,17 +14,15 @@ import org.junit.jupiter.api.Test;
 @Tag("36-check-timer")
 @DisplayName("Lab 36, step 2: Election.checkTimer")
 class ElectionTimerTest extends Scenario {
-    private static final long HOUR_MS = 3_600_000;
-
     private Yours election;
 
     @BeforeEach
     void start() throws IOException {
         Yours.need("Election", "checkTimer");
-        election = Yours.create("Election", settings(1, 3));
+        election = Yours.create("Election", settings(1, 5));
         election.call("observe", 4);
         election.call("follow", 2);
-        tell("Node 1 of 3 follows node 2 in term 4.");
+        tell("Node 1 of 5 follows node 2 in term 4.");
     }
 
     @Test
@@ -46,16 +46,16 @@ class ElectionTimerTest extends Scenario {
         expect("term()", 5, election.call("term"), "Term 4 has had its leader, and the others have used their votes in it.");
         expect("votedFor", 1, election.read("votedFor", Integer.class),
             "A candidate counts its own vote, so it mustn't be able to give that vote to another node, too.");
-        expect("leaderId()", -1, election.call("leaderId"), "Clients would still be sent to the silent node 2.");
+        expect("leaderId()", -1, election.call("leaderId"), election.call("leaderId").equals(2)
+            ? "Clients would still be sent to the silent node 2." : "Clients would be sent to a node that hasn't won yet.");
     }
 
     @Test
     @Order(3)
     @DisplayName("an election gets time to finish")
     void getsTime() {
-        var beganMs = nowMs();
         checkAfterDeadline();
-        require(election.read("deadlineMs", Long.class) > beganMs, "The deadline is still in the past.",
+        require(election.read("deadlineMs", Long.class) > nowMs(), "The deadline is still in the past.",
             "The next tick would begin yet another election, before the votes for this one have arrived.");
         checkWithTimeLeft();
         expectRole("CANDIDATE in term 5", "The votes may still be on their way.");
@@ -69,7 +69,9 @@ class ElectionTimerTest extends Scenario {
         tell("It collects a vote, but doesn't win.");
         election.<Long>byNode("supportedAtMs").put(3, nowMs());
         checkAfterDeadline();
-        expectRole("CANDIDATE in term 6", "If all nodes are candidates and none tries again, there will never be a leader.");
+        expectRole("CANDIDATE in term 6", election.read("deadlineMs", Long.class) < nowMs() && election.call("term").equals(5)
+            ? "If all nodes are candidates and none tries again, there will never be a leader."
+            : "The others have used their votes in term 5, so it can win only as a candidate in the next one.");
         expect("supportedAtMs", Map.of(), election.byNode("supportedAtMs"),
             "A vote is valid for only one term. setVote discards the old ones.");
     }
@@ -81,6 +83,8 @@ class ElectionTimerTest extends Scenario {
         checkAfterDeadline();
         tell("It wins, and leads.");
         election.call("become", Yours.constant("Election$Role", "LEADER"), 1);
+        sandbox.pass(LONG_MS);
+        List.of(2, 3).forEach(node -> support(election, node));
         checkAfterDeadline();
         expectRole("LEADER in term 5", "Nobody sends a leader heartbeats, so its timer always runs out.");
     }
@@ -90,27 +94,33 @@ class ElectionTimerTest extends Scenario {
     @DisplayName("a split vote isn't repeated forever")
     void randomTimeout() {
         tell("Two candidates split the vote, again and again.");
-        var atLeastMs = Long.MIN_VALUE;                 // if all timeouts are equal, they lie between these two
-        var atMostMs = Long.MAX_VALUE;
-        for (int round = 0; round < 30 && atLeastMs <= atMostMs; round++) {
-            var beforeMs = nowMs();
-            election.write("deadlineMs", beforeMs - 1);
-            election.call("checkTimer");
-            atLeastMs = Math.max(atLeastMs, election.read("deadlineMs", Long.class) - nowMs());
-            atMostMs = Math.min(atMostMs, election.read("deadlineMs", Long.class) - beforeMs);
+        var timeouts = new HashSet<Long>();
+        for (int round = 0; round < 30 && timeouts.size() < 2; round++) {
+            checkAt(1);
+            timeouts.add(election.read("deadlineMs", Long.class) - nowMs());
         }
-        require(atLeastMs > atMostMs, "Node 1 always waits equally long.", "Then both keep trying at the same moment.");
+        require(timeouts.size() > 1, "Node 1 always waits equally long.", "Then both keep trying at the same moment.");
+    }
+
+    @Test
+    @Order(7)
+    @DisplayName("an election begins exactly when one is needed, in generated situations")
+    void generated() throws IOException {
+        new ElectionSituations(this, "checkTimer").checkTimer();
     }
 
     private void checkWithTimeLeft() {
         tell("A tick comes before its deadline.");
-        election.write("deadlineMs", nowMs() + HOUR_MS);
-        election.call("checkTimer");
+        checkAt(-100);
     }
 
     private void checkAfterDeadline() {
         tell("A tick comes after its deadline.");
-        election.write("deadlineMs", nowMs() - 1);
+        checkAt(1);
+    }
+
+    private void checkAt(long msAfterDeadline) {
+        sandbox.pass(Math.max(0, election.read("deadlineMs", Long.class) + msAfterDeadline - nowMs()));
         election.call("checkTimer");
     }
 
@@ -118,7 +128,7 @@ class ElectionTimerTest extends Scenario {
         expect("node 1", expected, election.call("role") + " in term " + election.call("term"), why);
     }
 
-    private static long nowMs() {
-        return (long) Yours.callStatic("State", "nowMs");
+    private long nowMs() {
+        return sandbox.nowMs();
     }
 }

@@ -1,5 +1,7 @@
 package ownbroker.checks.rules;
 
+import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -12,6 +14,9 @@ import org.junit.jupiter.api.Test;
 @Tag("35-expire")
 @DisplayName("Lab 35, step 2: Group.expireMembers")
 class ExpiryTest extends GroupScenario {
+    static final String SECOND_TIMEOUT = "This member's time was up, too, but the other removal has begun a new phase, "
+        + "so the group waits for it all over again.\nBefore release 11, our own answer had this flaw, too.";
+
     @Test
     @Order(1)
     @DisplayName("silent members are removed, and the others rebalance")
@@ -77,6 +82,25 @@ class ExpiryTest extends GroupScenario {
         expectMembers("[Anna, Ben]", "Ben's program may take ten minutes between two polls.");
     }
 
+    @Test
+    @Order(6)
+    @DisplayName("two members that hang are removed together")
+    void twoHang() {
+        begin("Anna", "Ben");
+        Stream.of("Cleo", "Anna", "Ben").forEach(this::join);
+        tell("Cleo sends SyncGroup and waits for Anna's plan. Anna's and Ben's programs hang.");
+        hold("Cleo", true);
+        tickAfter(310, "Anna", "Ben");
+        expectMembers("[Cleo]", names().equals(List.of("Ben", "Cleo")) ? SECOND_TIMEOUT : "Only Cleo has come to this meeting.");
+    }
+
+    @Test
+    @Order(7)
+    @DisplayName("exactly the right members are removed, in generated situations")
+    void generated() throws IOException {
+        new ExpirySituations(this).expireMembers();
+    }
+
     private void begin(String... names) {
         stableGroup("expireMembers", names);
         tell("The session timeout is %d s, and the rebalance timeout is %d s.", SESSION_SECONDS, REBALANCE_SECONDS);
@@ -84,7 +108,7 @@ class ExpiryTest extends GroupScenario {
 
     private void tickAfter(int seconds, String... alive) {
         tell("%d s pass, with heartbeats from %s.", seconds, String.join(" and ", alive));
-        passSeconds(seconds);
+        sandbox.pass(seconds * 1_000L);
         Stream.of(alive).forEach(this::heartbeat);
         andRespond(() -> group().call("expireMembers"));
     }

@@ -16,9 +16,9 @@ class FailoverTest extends Scenario {
     void emptyEntry() throws IOException {
         Yours.need("Replication", "hasCommittedIn");
         var node = follower("1 1");
-        tell("It wins term 2.");
-        node.call("lead", 2);
-        expect("the journal", "1 1 2", termsOf(node), "Without the empty entry, it can never commit the old ones.");
+        tell("It wins term 5.");
+        node.call("lead", 5);
+        expect("the journal", "1 1 5", termsOf(node), "Without the empty entry, it can never commit the old ones.");
     }
 
     @Test
@@ -30,8 +30,8 @@ class FailoverTest extends Scenario {
         expectReady("1 1", 0, 3, false, "It has just started, and has applied nothing.");
         expectReady("1 1", 2, 3, false, "It has applied its whole journal, but an earlier leader may have committed more.");
         expectReady("1 1 2 3 3", 2, 3, false, "It has stored entries of term 3, but hasn't even applied the one of term 2.");
-        expectReady("1 1 2 3 3", 3, 3, false, "No entry of term 3 is committed yet.");
-        expectReady("1 1 2 3 3", 4, 3, true, "An entry of term 3 is applied. A busy node always has later ones that aren't.");
+        expectReady("1 1 2 2 3", 3, 3, false, "The leader of term 2 may have committed both of its entries.");
+        expectReady("1 1 2 3 3", 4, 3, true, "Nothing older is missing. A busy node always has entries left to apply.");
         expectReady("1 1 2 3 3 3", 5, 3, true, "It was ready before, and has only applied more since.");
         expectReady("1 1 2 3 3", 5, 3, true, "It has applied everything.");
         expectReady("1", 1, 1, true, "The first leader's empty entry is committed, and there was no earlier leader.");
@@ -119,10 +119,34 @@ class FailoverTest extends Scenario {
         election.call("lead");
         tell("It leads, sends node 2 a heartbeat, and is paused.");
         election.call("noteAsking", 2);
-        pass(election, LONG_MS);
+        pass(LONG_MS);
         tell("It wakes up, and reads the answer.");
         election.call("noteSupport", 2);
         expect("leaderId()", -1, election.call("leaderId"), "That support is old, so node 1 would serve stale reads.");
+    }
+
+    @Test
+    @Order(10)
+    @Tag("38-has-committed")
+    @DisplayName("a node is ready neither early nor late, in generated situations")
+    void generatedReadiness() throws IOException {
+        new FailoverSituations(this, "hasCommittedIn").hasCommittedIn();
+    }
+
+    @Test
+    @Order(11)
+    @Tag("38-is-newer")
+    @DisplayName("a voter refuses exactly the right candidates, in generated situations")
+    void generatedVotes() throws IOException {
+        new FailoverSituations(this, "isNewerThan").isNewerThan();
+    }
+
+    @Test
+    @Order(12)
+    @Tag("38-make-room")
+    @DisplayName("a follower removes exactly what is in the way, in generated situations")
+    void generatedRoom() throws IOException {
+        new FollowerSituations(this, "makeRoomFor").makeRoomFor();
     }
 
     private void expectReady(String terms, int committed, int term, boolean expected, String why) throws IOException {

@@ -1,5 +1,6 @@
 package ownbroker.checks.rules;
 
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -38,6 +39,13 @@ class FetchLimitTest extends Scenario {
         expectSent(50, 100, true, false, "The consumer already gets a batch from this partition, so it isn't stuck.");
         expectSent(0, 100, false, false, "A consumer of a hundred partitions would get a hundred oversized batches.");
         expectSent(0, -900, false, false, "An earlier partition has used more than all the room.");
+    }
+
+    @Test
+    @Order(4)
+    @DisplayName("a batch is sent exactly when it should be, in generated situations")
+    void generated() throws IOException {
+        new FetchSituations(this).maySend();
     }
 
     private void expectSent(int usedBytes, int maxBytes, boolean atLeastOne, boolean expected, String why) {

@@ -8,14 +8,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("37")
 @DisplayName("Lab 37, step 1: Replication.fits and Replication.store")
 class FollowerTest extends Scenario {
-    @RegisterExtension
-    private final RecordingDisk disk = new RecordingDisk();
-
     @Test
     @Order(1)
     @Tag("37-fits")
@@ -61,14 +57,14 @@ class FollowerTest extends Scenario {
         Yours.need("Replication", "store");
         var data = newFolder();
         var follower = Yours.create("Replication", closedLater(Yours.create("Journal", data)), Yours.create("State"), 3);
-        var forced = disk.keepForced(data, newFolder());
+        var forced = sandbox.keepForced(data, newFolder());
         tell("A follower has an empty journal.");
         store(follower, 0, 0, 0, "");
         require(Files.notExists(forced.resolve("journal")), "It has waited for the disk.",
             "A heartbeat has nothing to store, and ten of them arrive each second.");
         store(follower, 0, 0, 0, "1 1");
         tell("It says YES, and the leader acknowledges both entries. The power fails.");
-        disk.losePower();
+        sandbox.losePower();
         expect("the number of entries after the restart", 2, closedLater(Yours.create("Journal", forced)).call("size"),
             "The leader has counted copies that were only in the page cache.");
     }
@@ -103,6 +99,22 @@ class FollowerTest extends Scenario {
             "This excerpt vouches only for index 0. The follower's other entries aren't the ones that were committed.");
         store(follower, 0, 0, 4, "1");
         expect("committed()", 1, follower.call("committed"), "This excerpt has an entry, but it also ends after index 0.");
+    }
+
+    @Test
+    @Order(7)
+    @Tag("37-fits")
+    @DisplayName("exactly the right excerpts fit, in generated situations")
+    void generatedFits() throws IOException {
+        new FollowerSituations(this, "fits").fits();
+    }
+
+    @Test
+    @Order(8)
+    @Tag("37-store")
+    @DisplayName("a follower keeps what its YES promises, in generated situations")
+    void generatedStores() throws IOException {
+        new FollowerSituations(this, "store").store();
     }
 
     private void expectFits(String terms, int start, int termBefore, boolean expected, String why) throws IOException {

@@ -1,5 +1,6 @@
 package ownbroker.checks.rules;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.junit.jupiter.api.DisplayName;
@@ -19,8 +20,8 @@ class GenerationTest extends GroupScenario {
         for (var name : names()) {
             var response = responseOf(name);
             expect(name + "'s generationId", 5, response.generationId(), "This number tells the old plan from the new one.");
-            expect(name + "'s memberId", name, nameOf(response.memberId()), "A member needs its id for its later requests.");
-            expect(name + "'s leader", "Anna", nameOf(response.leader()),
+            expect(name + "'s memberId", name, nameWithId(response.memberId()), "A member needs its id for its later requests.");
+            expect(name + "'s leader", "Anna", nameWithId(response.leader()),
                 "The oldest member leads, and sync takes the plan only from it.");
         }
         expect("the group's generation", 5, generation(), "The group must remember which generation it has announced.");
@@ -43,12 +44,12 @@ class GenerationTest extends GroupScenario {
     @DisplayName("the leader gets what it needs for the plan")
     void subscriptions() {
         beginWith("roundrobin");
+        require(responseOf("Anna").members() != null, "the list in Anna's response is null", "She can't make a plan without it.");
         var listed = responseOf("Anna").members().stream()
-            .map(each -> nameOf(each.memberId()) + ": " + new String(each.metadata(), StandardCharsets.UTF_8)).sorted().toList();
+            .map(each -> nameWithId(each.memberId()) + ": " + textOf(each.metadata())).sorted().toList();
         expect("the subscriptions in Anna's response", "[Anna: Anna/roundrobin, Ben: Ben/roundrobin]", listed,
             "The leader plans for every member, including itself, from the subscriptions for the chosen protocol.");
-        expect("the number of subscriptions in Ben's response", 0, responseOf("Ben").members().size(),
-            "Only the leader uses this list, and in a large group it's long.");
+        expectNoSubscriptions("Ben", responseOf("Ben"));
     }
 
     @Test
@@ -56,11 +57,28 @@ class GenerationTest extends GroupScenario {
     @DisplayName("nothing of the old plan survives")
     void oldPlan() {
         beginWith("range");
-        for (var name : names()) {
-            var assignment = member(name).read("assignment", byte[].class);
-            expect(name + "'s assignment", "0 bytes", assignment == null ? null : assignment.length + " bytes",
-                "If the next plan leaves this member out, sync sends it this field. It must not get its old partitions.");
-        }
+        names().forEach(name -> expectNoAssignment(name, member(name)));
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("each member gets what it needs, in generated situations")
+    void generated() throws IOException {
+        new GenerationSituations(this).beginGeneration();
+    }
+
+    void expectNoSubscriptions(String name, JoinGroupResponseData response) {
+        require(response.members() != null, "the list in " + name + "'s response is null",
+            "The protocol has no null for this list, so the library throws when it writes the response.");
+        expect("the number of subscriptions in " + name + "'s response", 0, response.members().size(),
+            "Only the leader uses this list, and in a large group it's long.");
+    }
+
+    void expectNoAssignment(String name, Yours member) {
+        var assignment = member.read("assignment", byte[].class);
+        var why = "If the next plan leaves this member out, sync sends it this field. ";
+        require(assignment != null, name + "'s assignment is null", why + "The library can't write a null there.");
+        expect(name + "'s assignment", "0 bytes", assignment.length + " bytes", why + "It must not get its old partitions.");
     }
 
     private void beginWith(String... bensProtocols) {
@@ -79,7 +97,11 @@ class GenerationTest extends GroupScenario {
         return response;
     }
 
-    private String nameOf(String id) {
+    static String textOf(byte[] subscription) {
+        return subscription == null ? null : new String(subscription, StandardCharsets.UTF_8);
+    }
+
+    private String nameWithId(String id) {
         return names().stream().filter(name -> idOf(name).equals(id)).findFirst().orElse("\"" + id + "\"");
     }
 }

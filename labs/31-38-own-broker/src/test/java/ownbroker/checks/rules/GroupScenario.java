@@ -19,6 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 abstract class GroupScenario extends Scenario {
     static final int SESSION_SECONDS = 45;
     static final int REBALANCE_SECONDS = 300;
+    private static final List<String> NAMES = List.of("Anna", "Ben", "Cleo", "Dora", "Emil", "Finn", "Gita", "Hugo");
 
     private final Map<String, Yours> consumers = new LinkedHashMap<>();
     private Yours group;
@@ -78,16 +79,13 @@ abstract class GroupScenario extends Scenario {
     }
 
     void join(String name) {
-        arrive(name);
-        andRespond(() -> group.call("rebalance"));
-    }
-
-    /** Does what {@code join} does before it calls {@code rebalance}. */
-    void arrive(String name) {
         tell(consumers.containsKey(name) ? "%s joins again." : "%s joins.", name);
         var member = consumers.containsKey(name) ? member(name) : add(name, "range");
         member.write("hasRejoined", true);
-        hold(name, true);
+        andRespond(() -> {
+            group.call("rebalance");
+            hold(name, true);
+        });
     }
 
     void leave(String name) {
@@ -129,15 +127,31 @@ abstract class GroupScenario extends Scenario {
             group.call("heartbeat", new HeartbeatRequestData().setMemberId(idOf(name)).setGenerationId(generation())));
     }
 
-    /** Moves the group's times into the past, so that no test has to wait. */
-    void passSeconds(int seconds) {
-        group.write("phaseBeganMs", group.read("phaseBeganMs", Long.class) - seconds * 1_000L);
-        consumers.values().forEach(member ->
-            member.write("sessionEndsAtMs", member.read("sessionEndsAtMs", Long.class) - seconds * 1_000L));
+    private Map<String, Object> members() {
+        return membersOf(group);
     }
 
     @SuppressWarnings("unchecked")
-    private Map<String, Object> members() {
+    static Map<String, Object> membersOf(Yours group) {
         return group.read("members", Map.class);
+    }
+
+    /** Returns the name of a consumer in a generated situation. They count from 0. */
+    static String nameOf(int index) {
+        return NAMES.get(index % NAMES.size()) + (index < NAMES.size() ? "" : " " + (1 + index / NAMES.size()));
+    }
+
+    /** Returns a member with any timeouts. Its id says nothing about its age, and its client id may be that of another. */
+    static Yours anyMember(Dice dice, int index) {
+        var clientId = dice.oneOf(List.of("monitor", "monitor", "billing"));
+        var member = Yours.create("Member", clientId);
+        member.write("id", clientId + "-" + dice.between(10, 99) + "-" + index);
+        var request = new JoinGroupRequestData().setProtocolType("consumer")
+            .setSessionTimeoutMs(1_000 * (dice.laterOneIn(2) ? dice.oneOf(6, 10, 120, 900) : SESSION_SECONDS))
+            .setRebalanceTimeoutMs(1_000 * (dice.laterOneIn(2) ? dice.oneOf(5, 60, 600, Integer.MAX_VALUE / 1_000)
+                : REBALANCE_SECONDS));
+        request.protocols().add(new JoinGroupRequestProtocol().setName("range"));
+        member.write("request", request);
+        return member;
     }
 }

@@ -1,5 +1,6 @@
 package ownbroker.checks.rules;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +99,22 @@ class PartitionTest extends Scenario {
         fill();
         expectBatches(7, Errors.OFFSET_OUT_OF_RANGE, "If this consumer waited, it would silently skip record 6.");
         expectBatches(-1, Errors.OFFSET_OUT_OF_RANGE, "Offsets begin at 0.");
+    }
+
+    @Test
+    @Order(7)
+    @Tag("32-store-batch")
+    @DisplayName("every record gets its offset, in generated situations")
+    void generatedBatches() throws IOException {
+        new PartitionSituations(this, "storeBatch").storeBatch();
+    }
+
+    @Test
+    @Order(8)
+    @Tag("32-batches-from")
+    @DisplayName("a consumer gets exactly what it needs, in generated situations")
+    void generatedReads() throws IOException {
+        new PartitionSituations(this, "batchesFrom").batchesFrom();
     }
 
     private void fill() {

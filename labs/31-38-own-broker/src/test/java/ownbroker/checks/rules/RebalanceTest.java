@@ -1,7 +1,6 @@
 package ownbroker.checks.rules;
 
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.io.IOException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -76,29 +75,23 @@ class RebalanceTest extends GroupScenario {
     void entering() {
         var why = "Without enter, the waiting threads sleep on, and the new phase's clock doesn't start.";
         stableGroup("rebalance", "Anna");
-        require(wakerWhenJoining("Ben").isPresent(), "rebalance didn't call enter", why);
-        stableGroup("rebalance", "Anna");
-        join("Ben");
-        require(wakerWhenJoining("Anna").isPresent(), "rebalance didn't call enter", why);
-        stableGroup("rebalance", "Anna");
-        join("Ben");
-        require(!wakerWhenJoining("Cleo").equals(Optional.of("enter")), "rebalance called enter in the same phase",
+        require(entersWhenJoining("Ben"), "rebalance didn't call enter", why);
+        require(!entersWhenJoining("Cleo"), "rebalance called enter in the same phase",
             "Each new member would restart the clock that limits this wait.");
+        require(entersWhenJoining("Anna"), "rebalance didn't call enter", why);
     }
 
-    /** Returns the method that calls {@code notifyAll}. Without the lock, that call throws, so we need no second thread. */
-    private Optional<String> wakerWhenJoining(String name) {
-        arrive(name);
-        try {
-            new Yours(group().object(), new Object()).call("rebalance");
-            return Optional.empty();
-        } catch (AssertionError e) {
-            if (!(e.getCause() instanceof IllegalMonitorStateException)) {
-                throw e;
-            }
-            return Stream.of(e.getCause().getStackTrace()).filter(frame -> frame.getClassName().startsWith("ownbroker."))
-                .findFirst().map(StackTraceElement::getMethodName);
-        }
+    @Test
+    @Order(6)
+    @DisplayName("a generation begins neither early nor late, in generated situations")
+    void generated() throws IOException {
+        new RebalanceSituations(this).rebalance();
+    }
+
+    private boolean entersWhenJoining(String name) {
+        var before = sandbox.callsOf("Group.enter");
+        join(name);
+        return sandbox.callsOf("Group.enter") > before;
     }
 
     private void expectToldToJoin(String name, String why) {

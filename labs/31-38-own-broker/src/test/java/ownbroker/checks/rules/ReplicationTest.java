@@ -14,10 +14,14 @@ class ReplicationTest extends Scenario {
     @Order(1)
     @DisplayName("a proposal is stored, and its client waits")
     void proposal() throws IOException {
-        var leader = leader("1 2", 3);
+        var leader = leader("1 5", 3);
         tell("A client proposes a request.");
+        var forces = sandbox.callsOf(Sandbox.FORCE);
         var response = (Future<?>) leader.call("propose", request());
-        expect("the journal", "1 2 2", termsOf(leader), "propose appends one entry of the leader's term.");
+        expect("the journal", "1 5 5", termsOf(leader), "propose appends one entry of the leader's term.");
+        require(sandbox.callsOf(Sandbox.FORCE) > forces, "It hasn't forced the entry.", "The leader counts as a copy, too.");
+        require(leader.byNode("waiting").get(2) == response, "waiting has the indexes " + leader.byNode("waiting").keySet(),
+            "The client waits for the entry at index 2.");
         expect("isDone()", false, response.isDone(), "No follower has the entry yet.");
     }
 
@@ -25,9 +29,20 @@ class ReplicationTest extends Scenario {
     @Order(2)
     @DisplayName("a new leader guesses that a follower has everything")
     void firstGuess() throws IOException {
-        var excerpt = leader("1 1 2", 3).get("excerptFor", 2);
-        expect("the first excerpt", "from 3 to 3", rangeOf(excerpt), "It starts at the end of the journal, and has no entries.");
-        expect("termBefore()", 2, excerpt.call("termBefore"), "That is the term of the entry before start.");
+        var leader = leader("4 4 5 7", 3);
+        leader.write("committed", 1);
+        tell("It has committed one entry, and knows nothing about node 2.");
+        var excerpt = leader.get("excerptFor", 2);
+        expect("the first excerpt", "from 4 to 4", rangeOf(excerpt), "It starts at the end of the journal, and has no entries.");
+        expect("termBefore()", 7, excerpt.call("termBefore"), "That is the term of the entry before start.");
+        expect("committed()", 1, excerpt.call("committed"), "Followers learn from this number what they may apply.");
+        tell("After a refusal, next is 3.");
+        leader.byNode("next").put(2, 3);
+        expect("the excerpt", "from 3 to 3", rangeOf(leader.get("excerptFor", 2)), "Entries follow only after a YES.");
+        expect("termBefore()", 5, leader.get("excerptFor", 2).call("termBefore"), "That is the term of the entry before start.");
+        var end = leader.get("journalEnd");
+        expect("journalEnd()", "4 7 1", end.call("start") + " " + end.call("termBefore") + " " + end.call("committed"),
+            "These are the journal's size, its last term, and the number of committed entries.");
     }
 
     @Test
@@ -137,6 +152,22 @@ class ReplicationTest extends Scenario {
             "The entry of term 2 is on a majority, but node 3 could still win node 2's vote and replace it.");
         confirm(leader, 2, 3);
         expect("committed()", 3, leader.call("committed"), "Node 2's journal now shows that it has followed this leader.");
+    }
+
+    @Test
+    @Order(11)
+    @Tag("37-on-refused")
+    @DisplayName("a leader finds where the journals agree, in generated situations")
+    void generatedRefusals() throws IOException {
+        new RefusalSituations(this).onRefused();
+    }
+
+    @Test
+    @Order(12)
+    @Tag("37-on-accepted")
+    @DisplayName("a leader commits what is safe, and no more, in generated situations")
+    void generatedAcceptances() throws IOException {
+        new AcceptanceSituations(this).onAccepted();
     }
 
     private void search(String ofLeader, String ofFollower, int maxRefusals, String why) throws IOException {

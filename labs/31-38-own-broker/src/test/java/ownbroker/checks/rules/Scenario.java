@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,7 +34,9 @@ abstract class Scenario {
     static final long LONG_MS = 4_000;
     private static final String STUB = "Your turn: ";
 
-    private final List<String> story = new ArrayList<>();
+    @RegisterExtension
+    final Sandbox sandbox = new Sandbox();
+    private final Story story = new Story();
     private final List<Yours> journals = new ArrayList<>();
     @RegisterExtension
     private final TestExecutionExceptionHandler storyFirst = (context, thrown) -> {
@@ -41,7 +45,7 @@ abstract class Scenario {
             throw new AssertionError("This test needs " + method + ", a task that is still open.", thrown.getCause());
         }
         if (thrown instanceof AssertionError) {
-            var message = String.join("\n", story) + "\n    " + thrown.getMessage();
+            var message = story + "\n    " + thrown.getMessage();
             throw new AssertionError(message.strip(), Objects.requireNonNullElse(thrown.getCause(), thrown));
         }
         throw thrown;
@@ -67,7 +71,7 @@ abstract class Scenario {
     }
 
     void tell(String format, Object... arguments) {
-        story.add(format.formatted(arguments));
+        story.tell(format, arguments);
     }
 
     /** Begins another situation in the same test. */
@@ -77,8 +81,9 @@ abstract class Scenario {
 
     /** Compares the two values as texts. */
     void expect(String what, Object expected, Object got, String why) {
-        require(String.valueOf(expected).equals(String.valueOf(got)), "%s: expected %s, got %s".formatted(what, expected, got),
-            why);
+        if (!Objects.equals(expected, got) && !String.valueOf(expected).equals(String.valueOf(got))) {
+            require(false, "%s: expected %s, got %s".formatted(what, expected, got), why);
+        }
     }
 
     void require(boolean holds, String finding, String why) {
@@ -117,11 +122,15 @@ abstract class Scenario {
         return Yours.create("Settings", Files.write(data.resolve("node.properties"), lines.toList()));
     }
 
-    /** No test opens the ports in these settings. */
     Yours settings(int id, int voters) throws IOException {
+        return settings(id, IntStream.rangeClosed(1, voters).boxed().toList());
+    }
+
+    /** No test opens the ports in these settings. */
+    Yours settings(int id, List<Integer> voters) throws IOException {
         Yours.need("Settings", "voters");
-        var addresses = IntStream.rangeClosed(1, voters).mapToObj(each -> each + "@127.0.0.1:920" + each).toList();
-        return settings(newFolder(), "node.id=" + id, "listeners=PLAINTEXT://127.0.0.1:910" + id,
+        var addresses = voters.stream().map(each -> each + "@127.0.0.1:" + (9_200 + each)).toList();
+        return settings(newFolder(), "node.id=" + id, "listeners=PLAINTEXT://127.0.0.1:" + (9_100 + id),
             "controller.quorum.voters=" + String.join(",", addresses));
     }
 
@@ -157,11 +166,9 @@ abstract class Scenario {
         election.call("become", Yours.constant("Election$Role", "CANDIDATE"), -1);
     }
 
-    /** Moves the times of an election's messages into the past, so that no test has to wait. */
-    void pass(Yours election, long ms) {
+    void pass(long ms) {
         tell("%d ms pass.", ms);
-        Stream.of("supportedAtMs", "askedAtMs").filter(field -> Yours.has("Election", field))
-            .forEach(field -> election.<Long>byNode(field).replaceAll((node, atMs) -> atMs - ms));
+        sandbox.pass(ms);
     }
 
     Yours follower(String terms) throws IOException {
@@ -222,7 +229,12 @@ abstract class Scenario {
     static byte[] request(String... topics) {
         var data = new CreateTopicsRequestData();
         Stream.of(topics).forEach(name -> data.topics().add(new CreatableTopic().setName(name).setNumPartitions(1)));
-        var request = new CreateTopicsRequest(data, (short) 4);
-        return Utils.toArray(request.serializeWithHeader(new RequestHeader(request.apiKey(), request.version(), "test", 1)));
+        return bytesOf(data, 4);
+    }
+
+    /** Returns a request with its header. */
+    static byte[] bytesOf(ApiMessage data, int version) {
+        var header = new RequestHeader(ApiKeys.forId(data.apiKey()), (short) version, "test", 1);
+        return Utils.toArray(RequestUtils.serialize(header.data(), header.headerVersion(), data, (short) version));
     }
 }

@@ -1,13 +1,11 @@
 package ownbroker.checks.rules;
 
+import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -17,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("33")
 @DisplayName("Lab 33, step 3: Sequences.originalOf and requireNext")
 class SequencesTest extends Scenario {
-    private static final long PRODUCER = 7;
+    private static final Batches.Producer PRODUCER = new Batches.Producer(7, (short) 0);
 
     private Yours sequences;
     private long endOffset = 100;
@@ -82,7 +80,7 @@ class SequencesTest extends Scenario {
     @DisplayName("a batch is refused if an earlier one is missing, even the very first")
     void gap() {
         expectAccepted(batch(3, 2), false, "This producer's first records are missing. They would end up after these.");
-        store(0, 3);
+        admit(0, 3);
         expectAccepted(batch(4, 1), false, "The record with the number 3 is missing. It would end up after this one.");
     }
 
@@ -92,7 +90,7 @@ class SequencesTest extends Scenario {
     @DisplayName("a retry that is too old to be recognised is refused")
     void forgotten() {
         for (int sequence = 0; sequence < 6; sequence++) {
-            store(sequence, 1);
+            admit(sequence, 1);
         }
         expectAccepted(batch(0, 1), false, "The queue has dropped it, but the partition hasn't. It would be there twice.");
     }
@@ -102,7 +100,8 @@ class SequencesTest extends Scenario {
     @Tag("33-require-next")
     @DisplayName("a producer can go on after the largest int")
     void wrapsAround() {
-        store(Integer.MAX_VALUE - 1, 2);
+        admit(0, Integer.MAX_VALUE - 1);
+        admit(Integer.MAX_VALUE - 1, 2);
         expectAccepted(batch(0, 1), true, "After the largest int, a producer continues at 0.");
         store(0, 1);
         expectAccepted(batch(1, 1), true, "The newest batch isn't always the one with the highest number.");
@@ -114,9 +113,31 @@ class SequencesTest extends Scenario {
     @DisplayName("a producer without an id is never refused")
     void withoutId() {
         tell("A batch without a producer id arrives. Its sequence number is -1.");
-        var batch = MemoryRecords.withRecords(Compression.NONE, readings(1)).batches().iterator().next();
+        var batch = Batches.viewOf(Batches.plain(0, 1, 5));
         expect("the error", Errors.NONE, errorOf(() -> sequences.call("requireNext", batch)),
             "A producer with enable.idempotence=false doesn't number its records.");
+    }
+
+    @Test
+    @Order(9)
+    @Tag("33-original")
+    @DisplayName("exactly the retries are recognised, in generated situations")
+    void generatedRetries() throws IOException {
+        new SequenceSituations(this, "originalOf").play();
+    }
+
+    @Test
+    @Order(10)
+    @Tag("33-require-next")
+    @DisplayName("exactly the batches in order are accepted, in generated situations")
+    void generatedOrders() throws IOException {
+        new SequenceSituations(this, "requireNext").play();
+    }
+
+    /** Stores a batch that is next, and asks first, as {@code Partition.append} does. */
+    private void admit(int firstSequence, int count) {
+        expectAccepted(batch(firstSequence, count), true, "It continues its producer's records.");
+        store(firstSequence, count);
     }
 
     private void store(int firstSequence, int count) {
@@ -155,11 +176,6 @@ class SequencesTest extends Scenario {
     }
 
     private static RecordBatch batch(long offset, int firstSequence, int count) {
-        return MemoryRecords.withIdempotentRecords(offset, Compression.NONE, PRODUCER, (short) 0, firstSequence,
-            RecordBatch.NO_PARTITION_LEADER_EPOCH, readings(count)).batches().iterator().next();
-    }
-
-    private static SimpleRecord[] readings(int count) {
-        return Stream.generate(() -> new SimpleRecord(1_000, "-18.1".getBytes())).limit(count).toArray(SimpleRecord[]::new);
+        return Batches.viewOf(Batches.of(offset, PRODUCER, firstSequence, count, 5, Compression.NONE));
     }
 }

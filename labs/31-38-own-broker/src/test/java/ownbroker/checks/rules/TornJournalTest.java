@@ -13,7 +13,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("33")
 @Tag("33-intact-entries")
@@ -23,8 +22,6 @@ class TornJournalTest extends Scenario {
     private static final int ENTRY_BYTES = HEADER_BYTES + 4;
     private static final List<String> WRITTEN = List.of("1 ship", "1 door", "2 cold");
 
-    @RegisterExtension
-    private final RecordingDisk disk = new RecordingDisk();
     private Path data;
 
     @BeforeEach
@@ -84,6 +81,13 @@ class TornJournalTest extends Scenario {
             var longer = ByteBuffer.wrap(Arrays.copyOf(file, file.length + 24)).putInt(file.length + 4, length);
             expectKept(longer.array(), WRITTEN, "Nobody appended those bytes.");
         }
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("exactly the intact entries are kept, in generated situations")
+    void generated() throws IOException {
+        new JournalSituations(this).findEntries();
     }
 
     /** Returns the file that {@code append} writes. An entry is given as its term and its request. */

@@ -1,6 +1,6 @@
 package ownbroker.checks.rules;
 
-import java.nio.ByteBuffer;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -48,7 +48,14 @@ class WaitingFetchTest extends Scenario {
     void error() {
         expectEnough(1, true, "Waiting can't help, and the consumer has to act.", topic(with(Errors.OFFSET_OUT_OF_RANGE)));
         expectEnough(1_500, true, "The consumer has to act on this error, even though its other partitions are fine.",
-            topic(with(100)), topic(with(0), with(Errors.UNKNOWN_TOPIC_OR_PARTITION)));
+            topic(with(200)), topic(with(0), with(Errors.UNKNOWN_TOPIC_OR_PARTITION)));
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("a response is sent neither early nor late, in generated situations")
+    void generated() throws IOException {
+        new FetchSituations(this).isEnough();
     }
 
     private void expectEnough(int minBytes, boolean expected, String why, FetchableTopicResponse... topics) {
@@ -60,7 +67,7 @@ class WaitingFetchTest extends Scenario {
         expect("isEnough", expected, Yours.callStatic("ReadRequests", "isEnough", response, minBytes), why);
     }
 
-    private static String inWords(PartitionData partition) {
+    static String inWords(PartitionData partition) {
         var error = Errors.forCode(partition.errorCode());
         return error == Errors.NONE ? partition.records().sizeInBytes() + " bytes" : error.name();
     }
@@ -70,7 +77,11 @@ class WaitingFetchTest extends Scenario {
     }
 
     private static PartitionData with(int bytes) {
-        return new PartitionData().setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(bytes)));
+        if (bytes == 0) {
+            return new PartitionData().setRecords(MemoryRecords.EMPTY);
+        }
+        var overhead = Batches.plain(0, 1, bytes).sizeInBytes() - bytes;
+        return new PartitionData().setRecords(Batches.plain(0, 1, bytes - overhead)).setHighWatermark(1).setLastStableOffset(1);
     }
 
     private static PartitionData with(Errors error) {

@@ -1,13 +1,16 @@
 package ownbroker.checks.rules;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
@@ -17,11 +20,25 @@ import org.opentest4j.TestAbortedException;
  * @param lock is held during each call, as in the broker
  */
 record Yours(Object object, Object lock) {
+    /** A class's constructors, methods and fields by name. Generated situations look them up many thousand times. */
+    private static final ClassValue<Map<String, List<Member>>> MEMBERS = new ClassValue<>() {
+        @Override
+        protected Map<String, List<Member>> computeValue(Class<?> type) {
+            return Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields())
+                .flatMap(Stream::of).collect(Collectors.groupingBy(Member::getName));
+        }
+    };
+
     /** Calls a constructor. If one of the arguments is your {@code State}, that becomes the lock. */
     static Yours create(String className, Object... arguments) {
-        var object = invoke(Stream.of(type(className).getDeclaredConstructors()), "new " + className, null, arguments);
-        var state = Stream.of(unwrap(arguments)).filter(each -> each.getClass().getSimpleName().equals("State"));
-        return new Yours(object, state.findFirst().orElse(object));
+        var type = type(className);
+        var object = invoke(type, type.getName(), null, arguments);
+        for (var argument : unwrap(arguments)) {
+            if (argument.getClass().getName().equals("ownbroker.State")) {
+                return new Yours(object, argument);
+            }
+        }
+        return new Yours(object, object);
     }
 
     static Class<?> type(String name) {
@@ -38,9 +55,13 @@ record Yours(Object object, Object lock) {
     }
 
     static boolean has(String className, String member) {
-        var type = type(className);
-        return Stream.<Member>concat(Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredFields()))
-            .anyMatch(each -> each.getName().equals(member));
+        return MEMBERS.get(type(className)).containsKey(member);
+    }
+
+    /** Returns false if you have added a field to this class. */
+    static boolean hasOnlyFields(String className, Set<String> names) {
+        return Stream.of(type(className).getDeclaredFields())
+            .allMatch(each -> each.isSynthetic() || names.contains(each.getName()));
     }
 
     /** Skips the test until you have reached the piece with this method or field. */
@@ -51,16 +72,13 @@ record Yours(Object object, Object lock) {
     }
 
     Object call(String method, Object... arguments) {
-        var candidates = Stream.of(object.getClass().getDeclaredMethods()).filter(each -> each.getName().equals(method));
         synchronized (lock) {
-            return invoke(candidates, object.getClass().getSimpleName() + "." + method, object, arguments);
+            return invoke(object.getClass(), method, object, arguments);
         }
     }
 
     static Object callStatic(String className, String method, Object... arguments) {
-        var candidates = Stream.of(type(className).getDeclaredMethods())
-            .filter(each -> each.getName().equals(method) && Modifier.isStatic(each.getModifiers()));
-        return invoke(candidates, className + "." + method, null, arguments);
+        return invoke(type(className), method, null, arguments);
     }
 
     /** Calls a method that returns another object of yours. */
@@ -99,32 +117,46 @@ record Yours(Object object, Object lock) {
     }
 
     private Field field(String name) {
-        try {
-            var field = object.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw missing(object.getClass().getSimpleName() + "." + name);
-        }
-    }
-
-    private static Object invoke(Stream<? extends Executable> candidates, String name, Object target, Object[] arguments) {
-        for (var candidate : candidates.toList()) {
-            try {
-                candidate.setAccessible(true);
-                return candidate instanceof Method method ? method.invoke(target, unwrap(arguments))
-                    : ((Constructor<?>) candidate).newInstance(unwrap(arguments));
-            } catch (InvocationTargetException e) {
-                throw new AssertionError(name + " threw " + e.getCause(), e.getCause());
-            } catch (IllegalArgumentException | ReflectiveOperationException e) {
-                // This one has other parameters than the book's.
+        for (var member : MEMBERS.get(object.getClass()).getOrDefault(name, List.of())) {
+            if (member instanceof Field field) {
+                field.setAccessible(true);
+                return field;
             }
         }
-        throw missing(name);
+        throw missing(nameOf(object.getClass(), name));
+    }
+
+    /** @param target null for a static method or a constructor */
+    private static Object invoke(Class<?> type, String name, Object target, Object[] arguments) {
+        for (var member : MEMBERS.get(type).getOrDefault(name, List.of())) {
+            try {
+                if (member instanceof Constructor<?> constructor) {
+                    constructor.setAccessible(true);
+                    return constructor.newInstance(unwrap(arguments));
+                } else if (member instanceof Method method && (target != null || Modifier.isStatic(method.getModifiers()))) {
+                    method.setAccessible(true);
+                    return method.invoke(target, unwrap(arguments));
+                }
+            } catch (InvocationTargetException e) {
+                throw new AssertionError(nameOf(type, name) + " threw " + e.getCause(), e.getCause());
+            } catch (IllegalArgumentException | ReflectiveOperationException e) {
+                // This one has other parameters than the book's.
+            } finally {
+                Sandbox.current().requireRunning();
+            }
+        }
+        throw missing(nameOf(type, name));
+    }
+
+    private static String nameOf(Class<?> type, String member) {
+        return member.equals(type.getName()) ? "new " + member.substring(member.indexOf('.') + 1)
+            : type.getSimpleName() + "." + member;
     }
 
     private static Object[] unwrap(Object[] arguments) {
-        return Stream.of(arguments).map(each -> each instanceof Yours yours ? yours.object : each).toArray();
+        var objects = new Object[arguments.length];
+        Arrays.setAll(objects, index -> arguments[index] instanceof Yours yours ? yours.object : arguments[index]);
+        return objects;
     }
 
     private static TestAbortedException missing(String what) {

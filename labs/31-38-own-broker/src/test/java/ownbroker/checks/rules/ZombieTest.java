@@ -1,5 +1,6 @@
 package ownbroker.checks.rules;
 
+import java.io.IOException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -71,9 +72,16 @@ class ZombieTest extends GroupScenario {
         expectRenewed();
     }
 
+    @Test
+    @Order(6)
+    @DisplayName("exactly the right commits are accepted, in generated situations")
+    void generated() throws IOException {
+        new ZombieSituations(this).requireRightToCommit();
+    }
+
     private void expectRenewed() {
         tell("30 s pass without a heartbeat.");
-        passSeconds(30);
+        sandbox.pass(30_000);
         var before = member("Anna").read("sessionEndsAtMs", Long.class);
         commit("Anna", 1);
         require(member("Anna").read("sessionEndsAtMs", Long.class) > before, "Anna's session ends as early as before",

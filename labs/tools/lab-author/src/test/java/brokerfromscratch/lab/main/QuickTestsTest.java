@@ -125,7 +125,7 @@ class QuickTestsTest {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource({"36, decode, 1", "36, raft-is-cluster, 2", "36, raft-answer, 3", "37, raft-commit, 1", "37, send-excerpt, 2",
-        "37, on-accepted, 16"})
+        "37, on-accepted, 20"})
     @DisplayName("passes them one by one as the first step grows")
     void growing(int lab, String piece, int passed) throws IOException {
         assertThat(run(0, lab, OURS.programAfter(OURS.named(lab, piece))).lines()).last().asString()
