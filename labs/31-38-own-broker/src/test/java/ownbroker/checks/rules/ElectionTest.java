@@ -64,7 +64,7 @@ class ElectionTest extends Scenario {
 
     @Test
     @Order(4)
-    @DisplayName("only a higher term turns a candidate into a follower")
+    @DisplayName("only a higher term or a leader turns a candidate into a follower")
     void higherTerm() throws IOException {
         var election = voter(settings(1, 3));
         campaign(election);
@@ -78,6 +78,14 @@ class ElectionTest extends Scenario {
         tell("It sees a late message of term 6.");
         election.call("observe", 6);
         expect("term()", 7, election.call("term"), "observe ignores a lower term.");
+        if (Yours.has("Election", "follow")) {
+            campaign(election);
+            pass(LONG_MS);
+            tell("It's a candidate in term 8 when a heartbeat of that term arrives from node 3.");
+            election.call("follow", 3);
+            expect("role and leader", "FOLLOWER 3", election.call("role") + " " + election.call("leaderId"), "Node 3 has won.");
+            expectFullTimeout(election, "follow must restart the timer, or this node would unseat a healthy leader.");
+        }
     }
 
     @Test
@@ -210,10 +218,21 @@ class ElectionTest extends Scenario {
         support(election, 2);
         election.call("lead");
         tell("It leads.");
+        election.call("tick");
+        expect("role and leader", "LEADER 1", election.call("role") + " " + election.call("leaderId"), "It has a majority.");
         pass(LONG_MS);
         election.call("tick");
         expect("role()", "FOLLOWER", election.call("role"), "tick must ask hasMajority, and then restart the timer.");
         expect("leaderId()", -1, election.call("leaderId"), "It must stop sending clients to itself.");
+        pass(LONG_MS);
+        election.call("tick");
+        expect("role()", "CANDIDATE", election.call("role"), "tick must also call checkTimer.");
+        election.call("lead");
+        pass(LONG_MS);
+        tell("It has won again, and now sees a message of term 9.");
+        election.call("observe", 9);
+        expect("leaderId()", -1, election.call("leaderId"), "It doesn't know yet who leads term 9.");
+        expectFullTimeout(election, "A leader's timer ran out long ago, so observe must restart it.");
     }
 
     @Test
@@ -235,9 +254,15 @@ class ElectionTest extends Scenario {
     private Yours voter(Yours settings) {
         Yours.need("Election", "observe");
         var election = Yours.create("Election", settings);
+        expectFullTimeout(election, "A node that has just started must give the leader time to reach it.");
         election.call("observe", 4);
         tell("Node 1 of 3 is a follower in term 4, and hasn't voted.");
         return election;
+    }
+
+    private void expectFullTimeout(Yours election, String why) {
+        long leftMs = election.read("deadlineMs", Long.class) - sandbox.nowMs();
+        require(leftMs >= election.read("TIMEOUT_MS", Long.class), "Its deadline is in " + leftMs + " ms.", why);
     }
 
     private void ask(Yours election, int candidate, boolean expected, String why) {

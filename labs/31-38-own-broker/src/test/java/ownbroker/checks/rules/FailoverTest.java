@@ -19,6 +19,8 @@ class FailoverTest extends Scenario {
         tell("It wins term 5.");
         node.call("lead", 5);
         expect("the journal", "1 1 5", termsOf(node), "Without the empty entry, it can never commit the old ones.");
+        expect("the bytes of its request", 0, ((byte[]) node.part("journal").get("read", 2).call("request")).length,
+            "applyTo skips an entry only if it's empty.");
     }
 
     @Test

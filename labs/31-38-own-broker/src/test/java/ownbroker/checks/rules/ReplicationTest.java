@@ -2,6 +2,7 @@ package ownbroker.checks.rules;
 
 import java.io.IOException;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +24,12 @@ class ReplicationTest extends Scenario {
         require(leader.byNode("waiting").get(2) == response, "waiting has the indexes " + leader.byNode("waiting").keySet(),
             "The client waits for the entry at index 2.");
         expect("isDone()", false, response.isDone(), "No follower has the entry yet.");
+        tell("Node 2 confirms two entries. Later, node 1 wins term 7.");
+        leader.byNode("next").put(2, 2);
+        leader.byNode("matching").put(2, 2);
+        leader.call("lead", 7);
+        expect("next and matching", "{} {}", leader.byNode("next") + " " + leader.byNode("matching"),
+            "Another leader may have replaced node 2's entries in between.");
     }
 
     @Test
@@ -43,6 +50,13 @@ class ReplicationTest extends Scenario {
         var end = leader.get("journalEnd");
         expect("journalEnd()", "4 7 1", end.call("start") + " " + end.call("termBefore") + " " + end.call("committed"),
             "These are the journal's size, its last term, and the number of committed entries.");
+        tell("Node 2 is believed to have everything, but hasn't confirmed it.");
+        leader.byNode("next").put(2, 4);
+        expect("isUpToDate(2)", false, leader.call("isUpToDate", 2), "next is only a guess.");
+        tell("Node 2 confirms all four entries. Clients propose three requests of 600,000 bytes.");
+        leader.byNode("matching").put(2, 4);
+        IntStream.range(0, 3).forEach(any -> leader.call("propose", (Object) new byte[600_000]));
+        expect("the excerpt", "from 4 to 6", rangeOf(leader.get("excerptFor", 2)), "It ends once it has EXCERPT_BYTES.");
     }
 
     @Test
