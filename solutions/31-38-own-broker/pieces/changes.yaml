@@ -22,6 +22,5 @@
   38: [replace-entries, is-newer, make-room]
 
 11:
-  31: [validate]
   33: [fetch-waits, is-full]
   35: [expire]

@@ -74,7 +74,7 @@ final class Topics {
 
     /** Returns why a topic with this name and partition count can't be created, or NONE. */
     private static Errors validate(String name, int count, Set<String> existing) {
-        if (!name.matches("[a-zA-Z0-9._-]{1,249}") || name.equals(".") || name.equals("..")) {
+        if (!name.matches("[a-zA-Z0-9._-]{1,249}")) {
             return Errors.INVALID_TOPIC_EXCEPTION;
         } else if (existing.contains(name)) {
             return Errors.TOPIC_ALREADY_EXISTS;
