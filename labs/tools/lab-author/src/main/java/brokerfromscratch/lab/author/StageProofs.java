@@ -45,8 +45,8 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine, Rules
         var ours = lab.oursAfter();
         for (var step : places.lab().steps()) {
             var name = "step " + step.number();
-            require(chapter.contains("== Step %d: %s\n\n*%d minutes*".formatted(step.number(), step.title(), step.minutes())),
-                "the chapter lacks the title or the minutes of " + name, against);
+            var heading = "== Step %d: %s\n\n*%d minutes*".formatted(step.number(), step.title(), step.taskMinutes());
+            require(chapter.contains(heading), "the chapter lacks the title or the minutes of " + name, against);
             require(!checkClasses(text -> text.contains("@Step(" + step.number() + ")")).isEmpty(), name + " has no check",
                 against);
             require(step.hints().stream().anyMatch(hint -> hint.level() == LabFile.Level.idea), name + " has no idea", against);
