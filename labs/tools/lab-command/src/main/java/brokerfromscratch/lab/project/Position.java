@@ -49,9 +49,16 @@ public final class Position {
             // Somebody who types the pieces can be in the middle of a step.
             var counts = isRecorded ? steps.stream().map(stop -> countAt(path, stop)).distinct().toList()
                 : IntStream.rangeClosed(0, ofFile.size()).boxed().toList();
-            applied.put(path, !isRecorded && !files.containsKey(path) ? 0
-                : closest(counts, Optional.of(countAt(path, step)), count -> List.of(phrasesOf(path, count))));
+            int count = !isRecorded && !files.containsKey(path) ? 0
+                : closest(counts, Optional.of(countAt(path, step)), each -> List.of(phrasesOf(path, each)));
+            applied.put(path, count > 0 && count < ofFile.size() && isUnseen(ofFile.get(count), ofFile.get(count - 1)) ? count + 1
+                : count);
         });
+    }
+
+    /** A task that replaces a printed method adds no phrase, so it counts as reached with the piece before it. */
+    private static boolean isUnseen(Piece piece, Piece before) {
+        return piece.isTask() && !piece.removed().isEmpty() && Stop.of(before).includes(piece);
     }
 
     /**

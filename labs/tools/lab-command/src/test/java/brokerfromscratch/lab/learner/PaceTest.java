@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +177,26 @@ class PaceTest {
             .matches(record -> record.pace() == Pace.TASKS && record.step().equals(new Stop(33, 3)))
             .extracting(ProjectRecord::given, MAP).containsEntry("33-original", Given.STUB)
             .containsEntry("31-validate", Given.ANSWER);
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("goes on with the code that release 10 gave, which isn't the learner's, and names the command that refreshes it")
+    void earlierRelease() throws Exception {
+        Folders.fill(labs.get(0).sourceRoot(), labs.get(0).pieces().programAfter(35, 3));
+        for (var file : List.of("Group.java", "ReadRequests.java")) {
+            Files.copy(Path.of("src/test/resources/release-10/" + file + ".txt"), labs.get(0).sources().resolve(file),
+                StandardCopyOption.REPLACE_EXISTING);
+        }
+        course.write(".lab/progress.json", """
+            {"pace": "tasks", "givenUpTo": {"lab": 35, "step": 3}, "piecesRelease": 10}""");
+
+        assertThat(start("36")).contains("kept    ours: 15", "Group.java", "ReadRequests.java", "start 36 2");
+        assertThat(start("36", "2")).doesNotContain("replaced", "This release");
+        assertThat(course.ownBroker().read().files()).containsEntry("ownbroker/ReadRequests.java",
+            labs.get(0).pieces().programAfter(36, 2).get("ownbroker/ReadRequests.java"));
+        assertThat(labs.get(0).sources().resolve("Group.java")).content()
+            .contains(labs.get(0).pieces().named(35, "expire").added());
     }
 
     private List<Piece> answerTasksHere() throws IOException {
