@@ -148,7 +148,7 @@ final class CheckPlan {
     private static boolean isWanted(CheckResult check, RunnerRequest request) {
         var names = List.of(check.name(), check.className(), CheckJob.step(check.step()));
         var isChosen = request.only().isEmpty() || names.stream().anyMatch(request.only()::contains);
-        return isChosen && !request.over().contains(check.name())
+        return isChosen && request.judge().wants(check) && !request.over().contains(check.name())
             && !(check.isMoment() && request.moment() == CheckJob.When.NEVER);
     }
 

@@ -12,6 +12,9 @@ public interface JobListener {
     /** In labs 31 to 38, where each step takes seconds. */
     default void stepIsGreen(int step, LabReport soFar) {}
 
+    /** In labs 32 to 38: the lab's own moment has ended, and the earlier labs' checks can take minutes. */
+    default void earlierLabsBegin(LabReport soFar) {}
+
     /** In labs 32 to 38: all checks of an earlier lab, such as "Lab 31", have passed again. */
     default void isStillGreen(String earlierLab) {}
 

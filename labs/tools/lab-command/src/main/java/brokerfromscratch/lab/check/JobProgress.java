@@ -35,6 +35,7 @@ final class JobProgress {
     private String running;                 // null between checks
     private int losses;
     private boolean isMomentAnnounced;
+    private boolean areEarlierLabsAnnounced;
 
     JobProgress(CheckJob job, long limitMs, JobListener listener) {
         this.job = job;
@@ -109,6 +110,10 @@ final class JobProgress {
         if (check.isMoment() && !isMomentAnnounced) {
             isMomentAnnounced = true;
             listener.momentBegins(report());
+        }
+        if (check.isOfEarlierLab() && !areEarlierLabsAnnounced) {
+            areEarlierLabsAnnounced = true;
+            listener.earlierLabsBegin(report());
         }
     }
 

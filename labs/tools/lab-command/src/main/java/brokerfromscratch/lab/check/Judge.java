@@ -33,6 +33,11 @@ public sealed interface Judge extends Serializable permits InsideRun, OutsideRun
     /** Runs one such part, and returns its results. */
     List<CheckResult> run(ClassRun part, Set<Integer> red, List<UnrepeatableCode.Place> unrepeatable);
 
+    /** Returns false for a check that is listed as not run, whatever the others do. */
+    default boolean wants(CheckResult check) {
+        return true;
+    }
+
     /** True if the first check that fails ends the run. */
     boolean untilRed();
 

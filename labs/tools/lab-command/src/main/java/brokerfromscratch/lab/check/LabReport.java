@@ -31,8 +31,13 @@ public record LabReport(LabFile lab, Judge judge, Problem problem, List<CheckRes
         return checks.stream().filter(check -> check.step() == step && check.isReview()).toList();
     }
 
+    /** In labs 32 to 38, this includes the checks of the earlier labs. */
     public List<CheckResult> ofMoment() {
         return checks.stream().filter(CheckResult::isMoment).toList();
+    }
+
+    public List<CheckResult> ofOwnMoment() {
+        return ofMoment().stream().filter(check -> !check.isOfEarlierLab()).toList();
     }
 
     /** True if the step has requirements, and all of them passed. */
@@ -48,6 +53,21 @@ public record LabReport(LabFile lab, Judge judge, Problem problem, List<CheckRes
 
     public boolean isMomentGreen() {
         return isGreen(ofMoment());
+    }
+
+    public boolean isOwnMomentGreen() {
+        return isGreen(ofOwnMoment());
+    }
+
+    /** True if the core steps and the moment have passed, and so have the earlier labs, unless the job leaves them out. */
+    public boolean isAllGreen() {
+        return isCoreGreen() && isGreen(ofMoment().stream().filter(judge::wants).toList());
+    }
+
+    /** Returns this report without what a moment that has passed has printed. */
+    public LabReport withoutStory() {
+        return new LabReport(lab, judge, problem, checks.stream()
+            .map(check -> check.isMoment() && check.passed() ? check.printing(List.of(), 0) : check).toList(), seconds, sources);
     }
 
     /** True if the moment has run and did not pass. */

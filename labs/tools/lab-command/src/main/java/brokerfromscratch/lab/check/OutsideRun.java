@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  * @param directory in which it starts
  * @param firstStep is checked before the others
  * @param untilRed  the first check that fails ends the run
+ * @param repeats   the checks of all earlier labs follow the moment
  */
-public record OutsideRun(List<String> command, String directory, int firstStep, boolean untilRed) implements Judge {
+public record OutsideRun(List<String> command, String directory, int firstStep, boolean untilRed, boolean repeats)
+        implements Judge {
     public static final String HELP = "Labs 31 to 38: check the program that this command starts, written in any language. "
         + "The path of its settings file is passed as an extra argument.";
     /** These checks wait for elections, and give up by themselves. */
@@ -30,15 +32,19 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
 
     /** All checks of the learner's sources, in the order of the lab. */
     public static OutsideRun complete() {
-        return new OutsideRun(List.of(), Path.of("").toAbsolutePath().toString(), 1, false);
+        return new OutsideRun(List.of(), Path.of("").toAbsolutePath().toString(), 1, false, true);
     }
 
     public OutsideRun from(int step) {
-        return new OutsideRun(command, directory, step, untilRed);
+        return new OutsideRun(command, directory, step, untilRed, repeats);
     }
 
     public OutsideRun untilRed(boolean isUntilRed) {
-        return new OutsideRun(command, directory, firstStep, isUntilRed);
+        return new OutsideRun(command, directory, firstStep, isUntilRed, repeats);
+    }
+
+    public OutsideRun withoutEarlierLabs() {
+        return new OutsideRun(command, directory, firstStep, untilRed, false);
     }
 
     /** Judges what a command starts, unless it is null. No shell reads it: it has words, and quotes around those with blanks. */
@@ -54,7 +60,7 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
         if (program.getParent() != null) {
             words.set(0, program.getAbsolutePath());        // Windows would look for it beside the process of the checks
         }
-        return new OutsideRun(List.copyOf(words), directory, firstStep, untilRed);
+        return new OutsideRun(List.copyOf(words), directory, firstStep, untilRed, repeats);
     }
 
     private static String withoutQuotes(MatchResult word) {
@@ -97,6 +103,11 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
     @Override
     public List<CheckPlan.CheckClass> parts(CheckPlan.CheckClass checks) {
         return checks.oneByOne();
+    }
+
+    @Override
+    public boolean wants(CheckResult check) {
+        return repeats || !check.isOfEarlierLab();
     }
 
     @Override

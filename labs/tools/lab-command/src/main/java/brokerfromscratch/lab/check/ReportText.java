@@ -83,6 +83,13 @@ public sealed class ReportText {
             ? of(report, home, false, true, symbols) : List.of();
     }
 
+    /** Returns what the lab's own moment has printed, if it has passed. */
+    public static List<String> story(LabReport report, Path home) {
+        var text = report.judge().text(report, home, false);
+        text.storyOfMoment();
+        return text.lines;
+    }
+
     /** Returns the report of one failed check, without the output of its code. */
     public static List<String> failure(CheckResult check, LabFile lab, Judge judge, Path home) {
         var text = judge.text(new LabReport(lab, judge, null, List.of(check), check.seconds()), home, false);
@@ -177,8 +184,8 @@ public sealed class ReportText {
 
     /** Shows what the moment has printed. */
     private void storyOfMoment() {
-        for (var check : report.ofMoment()) {
-            if (check.passed() && !check.output().isEmpty() && !check.isOfEarlierLab()) {
+        for (var check : report.ofOwnMoment()) {
+            if (check.passed() && !check.output().isEmpty()) {
                 lines.add(heading("The moment  " + check.title()));
                 check.output().stream().limit(PRINTED_LINES).forEach(line -> lines.add("  " + clipped(line)));
                 lines.add("");
@@ -307,11 +314,10 @@ public sealed class ReportText {
             }
         }
         if (!report.ofMoment().isEmpty() && !(part && !isMomentRun())) {
-            var byLab = report.ofMoment().stream().collect(Collectors.partitioningBy(CheckResult::isOfEarlierLab));
-            lines.add(line("Moment", byLab.get(false),
-                report.isMomentGreen() || isMomentRun() ? report.ofMoment().get(0).title() : whenMomentRuns()));
-            if (!byLab.get(true).isEmpty()) {
-                lines.add(line("Before", byLab.get(true), "the earlier labs' checks, which run after the moment"));
+            lines.add(line("Moment", report.ofOwnMoment(), isMomentRun() ? report.ofMoment().get(0).title() : whenMomentRuns()));
+            var earlier = report.ofMoment().stream().filter(CheckResult::isOfEarlierLab).toList();
+            if (earlier.stream().anyMatch(report.judge()::wants)) {
+                lines.add(line("Before", earlier, "the earlier labs' checks, which run after the moment"));
             }
         }
     }
@@ -400,7 +406,7 @@ public sealed class ReportText {
             lines.add("  Code review remarks don't block you. To see them all: %s check %s --all".formatted(
                 OperatingSystem.labCommand(), lab.lab()));
         }
-        if (report.isMomentGreen() && report.isCoreGreen()) {
+        if (report.isAllGreen()) {
             lines.add("");
             wrapped("", "All core steps are green, and so is the moment: " + lab.moment());
         }

@@ -68,6 +68,11 @@ public final class Watch {
         try {
             return engine.check(job, new JobListener() {
                 @Override
+                public void earlierLabsBegin(LabReport soFar) {
+                    steps.earlierLabsBegin(soFar);
+                }
+
+                @Override
                 public void isStillGreen(String earlierLab) {
                     steps.isStillGreen(earlierLab);
                 }

@@ -36,6 +36,9 @@ public final class LabProgress {
     /** True if the learner took our files in this lab, otherwise null. The code that {@code --tasks} gives doesn't count. */
     Boolean taken;
     boolean moment;
+
+    /** True if a moment of labs 32 to 38 has passed, but the earlier labs' checks haven't passed after it. Otherwise null. */
+    Boolean repeatDue;
     /** How many hints were shown, by step. */
     SortedMap<Integer, Integer> hints = new TreeMap<>();
 
@@ -112,6 +115,15 @@ public final class LabProgress {
 
     public boolean isMomentGreen() {
         return moment;
+    }
+
+    public boolean isRepeatDue() {
+        return Boolean.TRUE.equals(repeatDue);
+    }
+
+    /** True if the lab's own steps and its own moment are green, whatever the earlier labs are. */
+    public boolean isGreenAlone(LabFile lab) {
+        return isCoreGreen(lab) && (moment || isRepeatDue());
     }
 
     public int hintsShown(int step) {

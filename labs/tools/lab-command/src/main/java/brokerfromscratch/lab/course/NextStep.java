@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  */
 public record NextStep(LearnerContext context, Function<CourseLab, Optional<String>> ofTasks) {
     private static final Pattern COMMAND =
-        Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| short| \\w+(?:-\\w+)+| \\.\\./\\S+)+");
+        Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| short| \\w+(?:-\\w+)+| \\.\\./\\S+)+|lab (check|start)");
 
     public NextStep(LearnerContext context) {
         this(context, lab -> Optional.empty());
@@ -48,6 +49,9 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
         if (progress.isFinished()) {
             return "It is done." + after(lab.lab());
         }
+        if (progress.isGreenAlone(lab)) {
+            return "Its own checks have passed. Now repeat the earlier labs' too: " + LearnerContext.type("check", lab.lab());
+        }
         if (!lab.steps().isEmpty() && progress.isCoreGreen(lab)) {
             var finishing = context.lab(lab.lab()) instanceof OwnBrokerLab ? "check" : "moment";
             return "All core steps are green. Now run its moment: " + LearnerContext.type(finishing, lab.lab());
@@ -63,7 +67,9 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
     }
 
     private String before(String next) {
-        var start = LearnerContext.type("start", next);
+        var followsProject = context.hasPace(Pace.TASKS) && context.lab(next) instanceof OwnBrokerLab
+            && context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
+        var start = followsProject ? LearnerContext.type("start") : LearnerContext.type("start", next);
         return context.course().route(context.progress()).flatMap(route -> route.chapterDueBefore(next, context.progress()))
             .map(chapter -> " Next is chapter %s, which has exercises but no lab: %s. After that: %s"
                 .formatted(chapter, LearnerContext.type("book", chapter), start))
@@ -89,7 +95,8 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
         var red = lab.steps().stream().filter(step -> step.kind() == LabFile.Kind.core && !progress.isGreen(step.number()))
             .map(step -> String.valueOf(step.number())).toList();
         if (red.isEmpty()) {
-            return progress.isMomentGreen() ? "" : ", but the moment is red now";
+            return progress.isMomentGreen() ? ""
+                : ", but %s is red now".formatted(progress.isRepeatDue() ? "an earlier lab's check" : "the moment");
         }
         return (red.size() == 1 ? ", but step %s is red now" : ", but steps %s are red now").formatted(String.join(", ", red));
     }

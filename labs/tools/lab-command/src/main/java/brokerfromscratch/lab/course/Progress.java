@@ -274,7 +274,15 @@ public final class Progress {
 
     /** Saves the result of the moment. Returns true if this has finished the lab for the first time. */
     public boolean momentChecked(LabFile lab, boolean green) {
-        return changeAndTest(lab, progress -> progress.moment = green);
+        return momentChecked(lab, green, false);
+    }
+
+    /** @param isRepeatDue see {@link LabProgress#repeatDue} */
+    public boolean momentChecked(LabFile lab, boolean green, boolean isRepeatDue) {
+        return changeAndTest(lab, progress -> {
+            progress.moment = green;
+            progress.repeatDue = isRepeatDue ? true : null;
+        });
     }
 
     private boolean changeAndTest(LabFile lab, Consumer<LabProgress> change) {
@@ -303,6 +311,7 @@ public final class Progress {
             progress.given.clear();
             progress.taken = null;
             progress.moment = false;
+            progress.repeatDue = null;
             progress.finished = null;
         });
     }

@@ -10,6 +10,7 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.demo.WholeBroker;
 import brokerfromscratch.lab.steps.LabFile;
@@ -60,7 +61,7 @@ final class AllLabs {
         var isGreen = result.equals("green");
         terminal.tell(lab.lab(), "%-16s %s%s", lab.name(), result,
             isGreen ? "" : ". For details: " + OperatingSystem.labCommand() + " check " + lab.lab());
-        ProgressUpdate.in(progress, report, terminal);
+        new ProgressUpdate(LearnerContext.of(progress, terminal), lab).conclude(report, isGreen);
         return isGreen;
     }
 

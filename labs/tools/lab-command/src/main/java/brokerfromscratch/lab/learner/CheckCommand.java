@@ -7,7 +7,6 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
-import brokerfromscratch.lab.check.JobListener;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
@@ -39,6 +38,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "check", description = {
     "Checks your code for a lab. It shows the first failing check, one line per step, and which requirements are met.",
+    "In labs 32 to 38, the earlier labs' checks follow the moment. Task by task, leave out NN to check only your lab.",
     "The exit code is 0 if all core steps are green and no moment has failed, 1 if not, 2 after a usage error,",
     "and 3 if there is no result, for example because the computer is busy.",
     "Examples: ./lab check 02, ./lab check 02 3, ./lab check 02 --all, ./lab check --mine"})
@@ -106,21 +106,17 @@ public final class CheckCommand implements Callable<Integer> {
                 terminal.say("Your project has the code up to step %d, so this checks only that step.", last);
                 step = last;
             });
-            var whole = jobFor(lab).withSeed(seed);
+            var whole = (route.isPresent() && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
             ResultsFile.delete(whole.work());
-            var job = narrowed(whole, Progress.of(repository).lab(lab.lab()));
-            var report = engine.check(job, listener(terminal, lab, sources == null ? Progress.of(repository) : null));
+            var job = narrowed(whole, context.progress().lab(lab.lab()));
+            var live = listener(context, lab);
+            var report = engine.check(job, live);
             ResultsFile.write(report, job.work());
-            ReportText.of(report, lab.home(), all, step != null, terminal.showsBlocks())
-                .forEach(line -> terminal.say("%s", line));
-            lab.differences(job.sources(), report).forEach(line -> terminal.say("%s", line));
+            live.sayReport(report, job.sources(), all, step != null);
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
             }
-            if (sources == null) {
-                ProgressUpdate.in(Progress.of(repository), report, terminal);
-            }
-            route.filter(any -> step != null && isGreen(report)).flatMap(TaskRoute::advice).ifPresent(terminal::say);
+            live.conclude(report, isGreen(report));
             return isGreen(report) ? 0 : ResultsFile.isFor(report) ? 1 : NotJudged.EXIT_CODE;
         }
     }
@@ -212,8 +208,9 @@ public final class CheckCommand implements Callable<Integer> {
         return step == null ? report.isCoreGreen() && !report.isMomentRed() : report.problem() == null && report.isGreen(step);
     }
 
-    private static JobListener listener(Terminal terminal, CourseLab lab, Progress progress) {
-        return new LiveProgress(progress, terminal) {
+    private LiveProgress listener(LearnerContext context, CourseLab lab) {
+        var terminal = context.terminal();
+        return new LiveProgress(context, lab, sources == null) {
             @Override
             public void momentBegins(LabReport soFar) {
                 var lines = ReportText.beforeMoment(soFar, lab.home(), terminal.showsBlocks());

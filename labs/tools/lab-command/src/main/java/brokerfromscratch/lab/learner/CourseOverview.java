@@ -81,8 +81,10 @@ public final class CourseOverview {
         var progress = context.progress();
         var done = route.labs().stream().filter(lab -> progress.lab(lab).isFinished()).count();
         context.terminal().say("You are on %s: %d of %d evenings done.", route.title(), done, route.labs().size());
-        var here = progress.current().filter(lab -> !progress.lab(lab).isFinished())
-            .or(() -> context.course().next(progress.current().orElse(""), progress)).filter(lab -> !route.isFinished(progress));
+        var open = progress.current().filter(lab -> !progress.lab(lab).isFinished())
+            .or(() -> context.course().next(progress.current().orElse(""), progress));
+        var here = TaskRoute.current(context).filter(any -> route.isFromScratch() && !context.course().ownBroker().isEmpty())
+            .map(TaskRoute::labInTurn).or(() -> open).filter(lab -> !route.isFinished(progress));
         var needsRoom = route.isFromScratch() && route.isFinished(progress);        // for what follows its exam
         route.labs().stream().map(context.course()::lab).filter(CourseLab::exists)
             .filter(lab -> !needsRoom || !state(lab, context).equals("done"))
@@ -173,7 +175,8 @@ public final class CourseOverview {
 
     private static String state(CourseLab lab, LearnerContext context) {
         var progress = context.progress().lab(lab.lab());
-        return TaskRoute.through(lab, context).filter(route -> !progress.isFinished()).map(route -> route.tally(lab))
+        return TaskRoute.through(lab, context).filter(route -> !progress.isFinished())
+            .map(route -> route.tally(lab) + (progress.isGreenAlone(lab.file()) ? "; its own checks are green" : ""))
             .orElseGet(() -> state(lab.file(), progress));
     }
 

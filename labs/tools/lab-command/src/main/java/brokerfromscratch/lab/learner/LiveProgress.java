@@ -3,35 +3,62 @@ package brokerfromscratch.lab.learner;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.JobListener;
 import brokerfromscratch.lab.check.LabReport;
-import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Tells the learner of labs 31 to 38 what is green while the checks go on. It saves that, too, so that the next run begins with
- * the next step even if this one is cancelled.
+ * Prints what is known about a lab while its checks go on, and then the rest of the report. It saves each result, too, so that
+ * cancelling a run loses none.
  */
 class LiveProgress implements JobListener {
-    private final Progress progress;
+    private final CourseLab lab;
     private final Terminal terminal;
+    private final Optional<ProgressUpdate> update;
+    private boolean isStoryTold;
 
-    /** Saves nothing if {@code progress} is null. */
-    LiveProgress(Progress progress, Terminal terminal) {
-        this.progress = progress;
-        this.terminal = terminal;
+    /** @param saves false if the sources aren't the learner's */
+    LiveProgress(LearnerContext context, CourseLab lab, boolean saves) {
+        this.lab = lab;
+        this.terminal = context.terminal();
+        this.update = saves ? Optional.of(new ProgressUpdate(context, lab)) : Optional.empty();
     }
 
     @Override
     public void stepIsGreen(int step, LabReport soFar) {
         terminal.say("Step %d is green, after %.1f s.", step, soFar.seconds());
-        if (progress != null) {
-            ProgressUpdate.in(progress, soFar, terminal);
-        }
+        update.ifPresent(each -> each.save(soFar));
+    }
+
+    @Override
+    public void earlierLabsBegin(LabReport soFar) {
+        update.ifPresent(each -> each.save(soFar));
+        isStoryTold = true;
+        say(ReportText.story(soFar, lab.home()));
+        terminal.say("Now the earlier labs' checks run again ...");
     }
 
     @Override
     public void isStillGreen(String earlierLab) {
         terminal.say("%s is still green.", earlierLab);
-        if (progress != null) {
-            ProgressUpdate.earlierLabPassed(earlierLab.replace("Lab ", ""), progress, terminal);
-        }
+        update.ifPresent(each -> each.earlierLabPassed(earlierLab.replace("Lab ", "")));
+    }
+
+    /** Prints the report of a job that has ended. The other parameters are those of {@link ReportText#of}. */
+    void sayReport(LabReport report, Path sources, boolean all, boolean part) {
+        say(ReportText.of(isStoryTold ? report.withoutStory() : report, lab.home(), all, part, terminal.showsBlocks()));
+        say(lab.differences(sources, report));
+        isStoryTold = false;
+    }
+
+    void conclude(LabReport report, boolean isGreen) {
+        update.ifPresent(each -> each.conclude(report, isGreen));
+    }
+
+    private void say(List<String> lines) {
+        lines.forEach(line -> terminal.say("%s", line));
     }
 }

@@ -1,10 +1,10 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.OwnBrokerLab;
@@ -13,11 +13,23 @@ import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskRoute;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Saves the results of checks in the learner's progress. */
+/** Saves the results of a lab's checks in the learner's progress, and says what follows from them. */
 final class ProgressUpdate {
-    private ProgressUpdate() {}
+    private final LearnerContext context;
+    private final Progress progress;
+    private final CourseLab lab;
+    private boolean wasFinished;
+
+    ProgressUpdate(LearnerContext context, CourseLab lab) {
+        this.context = context;
+        this.progress = context.progress();
+        this.lab = lab;
+        wasFinished = isFinished(lab);
+    }
 
     static void examinationPassed(LearnerContext context) {
         context.progress().finalePassed(ExamRun.COMMAND);
@@ -28,35 +40,71 @@ final class ProgressUpdate {
     }
 
     /** A lab whose checks have all passed is done, even if they ran as part of a later one. */
-    static void earlierLabPassed(String lab, Progress progress, Terminal terminal) {
-        progress.passedAgain(LearnerContext.of(progress, terminal).lab(lab).file());
+    void earlierLabPassed(String earlier) {
+        progress.passedAgain(context.lab(earlier).file());
     }
 
-    /** If the code does not compile, nothing changes. */
-    static void in(Progress progress, LabReport report, Terminal terminal) {
+    /** Saves what a complete or a running job has decided. If the code does not compile, nothing changes. */
+    void save(LabReport report) {
         if (report.problem() != null) {
             return;
         }
-        var finished = progress.checked(report);
+        progress.checked(report);
         var earlierLabs = report.ofMoment().stream().filter(CheckResult::isOfEarlierLab)
             .collect(Collectors.groupingBy(CheckResult::earlierLab));
         earlierLabs.values().removeIf(checks -> !checks.stream().allMatch(CheckResult::passed));
-        earlierLabs.keySet().forEach(lab -> earlierLabPassed(lab, progress, terminal));
-        var context = LearnerContext.of(progress, terminal);
-        if (context.lab(report.lab().lab()) instanceof OwnBrokerLab lab && !context.hasPace(Pace.DESIGN)
+        earlierLabs.keySet().forEach(this::earlierLabPassed);
+        if (lab instanceof OwnBrokerLab && !context.hasPace(Pace.DESIGN)
                 && report.sources().equals(Fingerprint.of(lab.sourceRoot()))) {
             Passed.of(context).noteGreen(stop -> earlierLabs.containsKey(String.valueOf(stop.lab()))
                 || lab.lab().equals(String.valueOf(stop.lab())) && report.isGreen(stop.step()));
         }
-        var moment = report.ofMoment();
-        if (report.judge().isDecided(moment)) {
-            finished |= progress.momentChecked(report.lab(), report.isMomentGreen());
+        saveMoment(report);
+        if (TaskRoute.through(lab, context).isPresent() && !report.isMomentRed()) {
+            finishGreenLabs();
         }
-        if (finished) {
-            var next = new NextStep(context).after(report.lab().lab());
-            terminal.say("The lab is done. Read the end of its chapter: %s",
-                LearnerContext.type("book", report.lab().lab()));
-            NextStep.wrapped(next.strip()).lines().forEach(line -> terminal.say("%s", line));
+    }
+
+    /** A run without the earlier labs leaves their last verdict as it is. */
+    private void saveMoment(LabReport report) {
+        var saved = progress.lab(lab.lab());
+        if (report.judge().isDecided(report.ofMoment())) {
+            progress.momentChecked(lab.file(), report.isMomentGreen(), report.isOwnMomentGreen() && !report.isMomentGreen());
+        } else if (report.isOwnMomentGreen() && !saved.isMomentGreen() && !saved.isRepeatDue()) {
+            progress.momentChecked(lab.file(), saved.isFinished(), true);
         }
+    }
+
+    /** Task by task, a lab whose own checks are green is done as soon as all earlier ones are. */
+    private void finishGreenLabs() {
+        for (var each : context.course().ownBrokerLabs().stream().filter(any -> !isFinished(any)).toList()) {
+            if (!progress.lab(each.lab()).isGreenAlone(each.file())) {
+                return;
+            }
+            progress.momentChecked(each.file(), true, true);
+        }
+    }
+
+    /** Saves the result of a job that has ended. If it is green, this says what comes next. */
+    void conclude(LabReport report, boolean isGreen) {
+        save(report);
+        var terminal = context.terminal();
+        var route = TaskRoute.through(lab, context);
+        var isNewlyFinished = isGreen && !wasFinished && isFinished(lab);
+        var ending = "Read the end of its chapter: " + LearnerContext.type("book", lab.lab());
+        if (isNewlyFinished) {
+            wasFinished = true;
+            terminal.say("The lab is done. %s", ending);
+        } else if (report.isAllGreen() && !isFinished(lab)) {
+            terminal.say("%s%n%s", TaskRoute.NOT_DONE_YET, ending);
+        }
+        var isAtEnd = isNewlyFinished || route.isPresent() && report.isAllGreen();
+        route.filter(any -> isGreen).flatMap(TaskRoute::advice)
+            .or(() -> Optional.of(lab.lab()).filter(any -> isAtEnd).map(new NextStep(context)::after))
+            .ifPresent(next -> NextStep.wrapped(next.strip()).lines().forEach(line -> terminal.say("%s", line)));
+    }
+
+    private boolean isFinished(CourseLab any) {
+        return progress.lab(any.lab()).isFinished();
     }
 }

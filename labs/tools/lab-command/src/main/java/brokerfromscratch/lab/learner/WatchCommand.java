@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
-import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
@@ -16,7 +15,6 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
-import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.FullScreen;
@@ -40,7 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "watch", description = {
     "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
     "One screen shows the next requirement. Press a key for a hint, the step, the chapter, the report or the moment.",
-    "In labs 31 to 38, your step's quick tests run first. If you work task by task, press n to get the next task.",
+    "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs, and n gets the next task.",
     "Naming a later lab then jumps there, with our answers to the tasks you skip. At a terminal, it asks first.",
     "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
@@ -106,7 +104,8 @@ public final class WatchCommand implements Callable<Integer> {
         }
         Supplier<CheckJob> jobs = () -> route.flatMap(each -> each.lastCheckableStep(lab))
             .map(step -> lab.check().withOnly(Set.of(CheckJob.step(step))).withMoment(CheckJob.When.NEVER))
-            .orElseGet(() -> lab.check(command, false, false));
+            .orElseGet(() -> route.isPresent() ? TaskRoute.alone(lab.check(null, false, false))
+                : lab.check(command, false, false));
         var state = new WatchState(context, lab, jobs.get());       // before the screen, because it may download or fail
         var terminal = context.terminal();
         var screen = terminal.isInteractive() ? FullScreen.open(terminal.encoding()) : Optional.<FullScreen>empty();
@@ -136,7 +135,7 @@ public final class WatchCommand implements Callable<Integer> {
         var terminal = context.terminal();
         var route = TaskRoute.through(lab, context).filter(each -> command == null && each.stepIn(lab.lab()).isPresent());
         BooleanSupplier isLeft = () -> route.filter(each -> each.stepIn(lab.lab()).isEmpty()).isPresent();
-        var watch = new Watch(engine, jobs, new LiveProgress(context.progress(), terminal) {
+        var live = new LiveProgress(context, lab, true) {
             @Override
             public boolean wantsChecks() {
                 var report = isLeft.getAsBoolean() ? Optional.<RulesReport>empty() : quickTests.run();
@@ -147,7 +146,8 @@ public final class WatchCommand implements Callable<Integer> {
                 });
                 return !isLeft.getAsBoolean() && report.filter(quickTests::saysAll).isEmpty();
             }
-        }, result -> show(result, lab, context.repository(), terminal));
+        };
+        var watch = new Watch(engine, jobs, live, result -> show(result, lab, live, terminal));
         terminal.say("Checking %s whenever you save. In a second terminal: %s hint %s. Ctrl-C stops this.", lab.folder(),
             OperatingSystem.labCommand(), lab.lab());
         while (!isLeft.getAsBoolean()) {
@@ -164,7 +164,7 @@ public final class WatchCommand implements Callable<Integer> {
         }
     }
 
-    private void show(Watch.Result result, CourseLab lab, Repository repository, Terminal terminal) {
+    private void show(Watch.Result result, CourseLab lab, LiveProgress live, Terminal terminal) {
         var report = result.report();
         if (result.isComplete()) {
             ResultsFile.write(report, lab.home().resolve("target/lab"));
@@ -176,9 +176,8 @@ public final class WatchCommand implements Callable<Integer> {
         }
         terminal.say("");
         terminal.say("%s  %s after the change", now(), seconds(result));
-        ReportText.of(report, lab.home(), false, false, terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
-        lab.differences(lab.sourceRoot(), report).forEach(line -> terminal.say("%s", line));
-        ProgressUpdate.in(Progress.of(repository), report, terminal);
+        live.sayReport(report, lab.sourceRoot(), false, false);
+        live.conclude(report, report.isAllGreen());
     }
 
     static String now() {

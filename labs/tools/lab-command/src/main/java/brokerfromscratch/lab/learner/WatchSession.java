@@ -10,6 +10,7 @@ import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.screen.FullScreen;
 import java.io.IOException;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -104,6 +105,11 @@ final class WatchSession implements JobListener {
     @Override
     public void stepIsGreen(int step, LabReport soFar) {
         events.add(() -> state.stepIsGreen(step, soFar));
+    }
+
+    @Override
+    public void earlierLabsBegin(LabReport soFar) {
+        events.add(() -> state.checked(new Watch.Result(soFar, 0, false), List.of()));
     }
 
     @Override

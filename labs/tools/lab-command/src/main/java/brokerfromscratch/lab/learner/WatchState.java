@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
@@ -21,8 +20,6 @@ import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,12 +31,12 @@ import java.util.Set;
 
 /** What the screen of {@code lab watch} shows, and how results and keys change it. One thread calls all methods. */
 final class WatchState {
-    private static final Terminal SILENT = Terminal.into(new PrintStream(OutputStream.nullOutputStream()));
     private static final String MOMENT = "The moment";
     private static final String REPORT = "The report";
 
     private final LearnerContext context;
     private final CourseLab lab;
+    private final ProgressUpdate update;
     private final Path holdingFile;         // so that a new start does not celebrate old wins
     private final List<String> ofMoment = new ArrayList<>();
     private Standing standing;
@@ -56,6 +53,7 @@ final class WatchState {
     WatchState(LearnerContext context, CourseLab lab, CheckJob job) throws IOException {
         this.context = context;
         this.lab = lab;
+        this.update = new ProgressUpdate(context, lab);
         this.holdingFile = Files.createDirectories(context.repository().root().resolve("target/lab"))
             .resolve("holding-" + lab.lab() + ".txt");
         var holding = new HashSet<>(Files.exists(holdingFile) ? Files.readAllLines(holdingFile) : Set.<String>of());
@@ -83,8 +81,12 @@ final class WatchState {
         return quick.exitCode() == 0 ? isStepGreen && canGoOn() && !standing.isDone() : !isStepGreen;
     }
 
+    private Optional<TaskRoute> route() {
+        return TaskRoute.through(lab, context);
+    }
+
     private boolean canGoOn() {
-        return TaskRoute.through(lab, context).filter(TaskRoute::canGoOn).isPresent();
+        return route().filter(TaskRoute::canGoOn).isPresent();
     }
 
     private String afterTasks() {
@@ -122,12 +124,12 @@ final class WatchState {
         isCheckStale = true;
         if (quick != null) {
             tell(isAll ? "Tested at %s. Save a file to test again.".formatted(WatchCommand.now())
-                : "Kafka's clients are next ...");
+                : quick.exitCode() == 0 ? "Kafka's clients are next ..." : "The step's check runs anyway ...");
         }
     }
 
     void stepIsGreen(int step, LabReport soFar) {
-        ProgressUpdate.in(context.progress(), soFar, SILENT);
+        update.save(soFar);
         status = "Step %d is green. Checking ...".formatted(step);
     }
 
@@ -138,11 +140,9 @@ final class WatchState {
         var wasDone = standing.isDone();
         standing = new Standing(result.report(), lab.home(), isBeforeMoment ? standing.before() : standing.holding());
         isBeforeMoment = !result.isComplete();
-        if (result.isComplete()) {
-            ProgressUpdate.in(context.progress(), result.report(), SILENT);
-        }
-        status = !result.isComplete() ? "The moment is running ..."
-            : "Checked at %s: %s. Save a file to check again.".formatted(WatchCommand.now(), verdict());
+        update.save(result.report());
+        status = result.isComplete() ? "Checked at %s: %s. Save a file to check again.".formatted(WatchCommand.now(), verdict())
+            : result.report().isOwnMomentGreen() ? "The earlier labs' checks are running ..." : "The moment is running ...";
         if (standing.isWin() || standing.isDone() && !wasDone || isOpen(REPORT)) {
             page = null;
         }
@@ -157,7 +157,7 @@ final class WatchState {
         if (standing.report().problem() != null) {
             return "no check could run";
         } else if (standing.isDone()) {
-            return "the lab is done";
+            return context.progress().lab(lab.lab()).isFinished() ? "the lab is done" : "all is green";
         }
         return standing.step().filter(step -> !canGoOn()).map(step -> "step " + step.number() + " is open")
             .orElse(canGoOn() ? "press n to go on" : "the moment is open");
@@ -210,7 +210,7 @@ final class WatchState {
 
     /** Task by task, the step is that of the task, even if an earlier one was never checked. */
     private Optional<LabFile.Step> step() {
-        var isAtTask = showsTasks() && TaskRoute.through(lab, context).isPresent();
+        var isAtTask = showsTasks() && route().isPresent();
         return isAtTask ? Optional.of(context.step(lab.file(), null)) : standing.step();
     }
 
@@ -252,7 +252,8 @@ final class WatchState {
             lines.addAll(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
             lines.addAll(differences);
         }
-        page = new Page(REPORT + ". To copy from it: " + LearnerContext.type("check", lab.lab()), lines, 0);
+        var command = route().isPresent() ? LearnerContext.type("check") : LearnerContext.type("check", lab.lab());
+        page = new Page(REPORT + ". To copy from it: " + command, lines, 0);
     }
 
     /** {@code lab moment} cannot start a program in another language, but the report has its moment. */
@@ -269,12 +270,12 @@ final class WatchState {
     }
 
     private void next() {
-        var route = TaskRoute.through(lab, context).filter(any -> !context.progress().lab(lab.lab()).isFinished());
-        if (route.isPresent()) {
+        var advice = route().flatMap(TaskRoute::advice);
+        if (advice.isPresent()) {
             isOver = canGoOn();
             nextLab = isOver ? lab.lab() : null;
-            answer = quick == null || quick.exitCode() == 0 ? "The lab's checks have to pass first."
-                : "Not yet. To take our answer instead: " + LearnerContext.type("start --ours");
+            answer = quick != null && quick.exitCode() != 0 ? "Not yet. To take our answer instead: "
+                + LearnerContext.type("start --ours") : standing.isDone() ? advice.get() : "The lab's checks have to pass first.";
             return;
         }
         var isFinished = context.progress().lab(lab.lab()).isFinished();
@@ -285,8 +286,13 @@ final class WatchState {
     }
 
     private String afterwards() {
-        return !standing.isDone() ? "" : context.course().next(lab.lab(), context.progress())
-            .map(next -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(next).folder()))
-            .orElseGet(() -> TaskRoute.nextStep(context).inOneLine());
+        if (!standing.isDone()) {
+            return "";
+        }
+        var next = route().isPresent() ? Optional.of("your next task").filter(any -> canGoOn())
+            : context.course().next(lab.lab(), context.progress()).map(number -> "lab " + context.lab(number).folder());
+        return next.map("Press c for the end of the chapter, and n for %s."::formatted)
+            .orElseGet(() -> TaskRoute.nextStep(context).inOneLine())
+            + (context.progress().lab(lab.lab()).isFinished() ? "" : "\n" + TaskRoute.NOT_DONE_YET);
     }
 }

@@ -11,10 +11,12 @@ import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.publish.Readme.Section;
@@ -70,6 +72,7 @@ public final class Portfolio {
     public void publish(String typedOrNull, String name, CheckEngine engine) throws IOException, InterruptedException {
         var works = works(typedOrNull == null ? null : context.existingLab(typedOrNull));
         folder.requireUnchanged(places, files);
+        context.terminal().say("%s%n", Paragraph.indented("", announcement(works.stream().map(LabSnapshot::lab).toList())));
         var scratch = Files.createTempDirectory(
             Files.createDirectories(context.repository().root().resolve("target/lab/publish")), "run-");
         var filming = new ScriptRecorder(context.repository(), context.terminal(), scratch.resolve("filming"));
@@ -81,6 +84,22 @@ public final class Portfolio {
         if (sections.stream().noneMatch(section -> section.work().isOwnBroker())) {
             Folders.deleteIfPossible(scratch);             // a failed examination has named the folders of its nodes
         }
+    }
+
+    /** Returns what publishing these labs repeats, and how long that takes on an idle computer. */
+    static String announcement(List<CourseLab> labs) {
+        var parts = new ArrayList<String>();
+        var own = labs.stream().filter(OwnBrokerLab.class::isInstance).map(CourseLab::lab).findFirst();
+        var layers = labs.stream().filter(LayerLab.class::isInstance).map(CourseLab::lab).sorted().toList();
+        var hasExam = own.filter(ExamRun.LAB::equals).isPresent();
+        own.ifPresent(last -> parts.add("the small broker's checks up to lab %s%s".formatted(last,
+            hasExam ? ", its quick tests and the exam" : " and its quick tests")));
+        if (!layers.isEmpty()) {
+            parts.add("the checks and recordings of " + Course.inWords(layers));
+        }
+        return ("The page reports only fresh results, so this repeats %s. Allow %s. The folder is written last, so you can stop "
+            + "the checks with Ctrl-C.").formatted(String.join(", and then ", parts),
+                !hasExam ? "a few minutes" : layers.isEmpty() ? "10 to 15 minutes" : "15 minutes or more");
     }
 
     private List<LabSnapshot> works(CourseLab namedOrNull) throws IOException {

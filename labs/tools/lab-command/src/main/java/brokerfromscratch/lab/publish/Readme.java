@@ -164,8 +164,8 @@ final class Readme {
                 + mine(step.title()) + (step.kind() == LabFile.Kind.core ? "" : " (optional)");
             rows.add(List.of(title, count(report.ofStep(step.number())), section.origin().ofStep(step.number())));
         }
-        if (!ownMoment(report).isEmpty()) {
-            rows.add(List.of("All together", count(ownMoment(report)), ""));
+        if (!report.ofOwnMoment().isEmpty()) {
+            rows.add(List.of("All together", count(report.ofOwnMoment()), ""));
         }
         var columns = rows.stream().allMatch(row -> row.get(2).isEmpty()) ? 2 : 3;
         rows.addAll(0, List.of(List.of("Part", "Checks", "Remark"), List.of("---", "---", "---")));
@@ -174,7 +174,7 @@ final class Readme {
     }
 
     private void moment(LabReport report) {
-        var checks = ownMoment(report);
+        var checks = report.ofOwnMoment();
         var lines = checks.stream().flatMap(check -> check.output().stream()).map(Markdown::inFirstPerson).toList();
         if (!lines.isEmpty() && checks.stream().allMatch(Readme::hasPassed)) {
             page.paragraph("**All together.** %s From the output of that run:", mine(report.lab().moment()));
@@ -221,10 +221,6 @@ final class Readme {
             page.paragraph("````text\n%s%s\n````", wrapped.replaceAll("`{4,}", "```").stripTrailing(),
                 lines.size() > MOST_LINES ? "\n... and " + (lines.size() - MOST_LINES) + " more lines" : "");
         }
-    }
-
-    private static List<CheckResult> ownMoment(LabReport report) {
-        return report.ofMoment().stream().filter(check -> !check.isOfEarlierLab()).toList();
     }
 
     /** Returns the result of a lab in a few words. An optional step counts only if it has passed. */

@@ -73,7 +73,7 @@ public record Standing(LabReport report, Path home, Set<String> before) {
     }
 
     public boolean isDone() {
-        return report.isCoreGreen() && report.isMomentGreen();
+        return report.isAllGreen();
     }
 
     /** Returns the first check that fails, or else the first one whose code is not written. Remarks block nobody. */

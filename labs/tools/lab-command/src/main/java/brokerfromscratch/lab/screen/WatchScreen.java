@@ -68,7 +68,7 @@ public final class WatchScreen {
         var holding = standing.holding();
         var steps = report.lab().steps().stream()
             .map(step -> mark(holding.contains(Standing.green(step.number()))) + " " + step.number());
-        var marks = Stream.concat(steps, Stream.of(mark(report.isMomentGreen()) + " moment")).collect(Collectors.joining("  "));
+        var marks = Stream.concat(steps, Stream.of(mark(report.isOwnMomentGreen()) + " moment")).collect(Collectors.joining("  "));
         return Line.between(Tone.STRONG, "Lab %s: %s".formatted(report.lab().lab(), report.lab().title()), marks, window.width());
     }
 
@@ -86,7 +86,9 @@ public final class WatchScreen {
             if (standing.isDone()) {
                 add(Tone.GOOD, afterwards + "\n");
             }
-            if (report.isCoreGreen() && !fails) {
+            if (report.isOwnMomentGreen() && !fails) {
+                body.addAll(moment());
+            } else if (report.isCoreGreen() && !fails) {
                 add(Tone.STRONG, "All core steps are green. Now the moment:");
                 add(Tone.PLAIN, "  " + report.lab().moment());
             } else {
@@ -139,8 +141,7 @@ public final class WatchScreen {
 
     private void done(String afterwards) {
         banner("You have finished lab %s!".formatted(report.lab().lab()));
-        add(Tone.GOOD, window.tick() + " " + report.lab().moment());
-        add(Tone.PLAIN, "  Press m to see it happen.\n");
+        var momentAt = body.size();
         standing.newSteps().stream().filter(step -> step.kind() == LabFile.Kind.stretch)
             .forEach(step -> add(Tone.GOOD, "%s Step %d is green: %s\n".formatted(window.tick(), step.number(), step.title())));
         add(Tone.STRONG, afterwards + "\n");
@@ -149,6 +150,20 @@ public final class WatchScreen {
         if (report.checks().stream().anyMatch(check -> check.isReview() && check.status() == Status.FAILED)) {
             add(Tone.PLAIN, "The code review has a remark. Press r to read it.");
         }
+        body.addAll(momentAt, moment());
+    }
+
+    /** Returns the moment that has passed. If the stock client has used the learner's own broker, its story fills the room. */
+    private List<Line> moment() {
+        var lines = new ArrayList<>(Line.of(Tone.GOOD, window.tick() + " " + report.lab().moment(), window.width()));
+        var story = report.ofOwnMoment().stream().filter(any -> report.judge() instanceof OutsideRun)
+            .flatMap(check -> check.output().stream()).flatMap(line -> Line.of(Tone.PLAIN, "  " + line, window.width()).stream())
+            .toList();
+        var room = Math.max(0, window.room(KEYS) - body.size() - lines.size() - 2);
+        lines.addAll(story.subList(0, Math.min(room, story.size())));
+        lines.addAll(Line.of(Tone.PLAIN, story.size() > room ? "  Press r for the rest.\n" : "  Press m to see it happen.\n",
+            window.width()));
+        return lines;
     }
 
     private void banner(String words) {

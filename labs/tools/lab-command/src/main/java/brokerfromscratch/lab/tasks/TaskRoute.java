@@ -1,6 +1,9 @@
 package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabStart;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -26,6 +29,9 @@ import java.util.Optional;
  * progress.
  */
 public final class TaskRoute {
+    /** For a lab whose own checks are green, in a fresh clone or after a jump. */
+    public static final String NOT_DONE_YET = "The lab will count as done once the earlier ones have passed on this computer.";
+
     private final LearnerContext context;
     private final Progress progress;
     private final OwnBrokerProject shared;
@@ -68,10 +74,20 @@ public final class TaskRoute {
         }
     }
 
+    /** Returns the job for a lab's own steps and moment. That is all the learner has to wait for. */
+    public static CheckJob alone(CheckJob job) {
+        return job.withJudge(((OutsideRun) job.judge()).withoutEarlierLabs());
+    }
+
     // ---- where the learner is ----
 
     public Stop here() {
         return shared.read().position().step();
+    }
+
+    /** Returns the lab with the learner's next work. */
+    public String labInTurn() {
+        return String.valueOf((hasPassedLab() && pending().isEmpty() ? next().orElse(here()) : here()).lab());
     }
 
     /** Returns the step of this lab that the project has reached; empty if the project is in another lab. */
@@ -109,7 +125,7 @@ public final class TaskRoute {
             .toList();
     }
 
-    /** Returns the next thing to do; empty if the learner has finished the lab that the project is in. */
+    /** Returns the next thing to do. It never leads back to an earlier lab, and is empty once all eight have passed together. */
     public Optional<String> advice() {
         var pending = pending();
         if (shared.read().isIncomplete()) {
@@ -119,18 +135,32 @@ public final class TaskRoute {
             var step = task.lab() == here().lab() ? String.valueOf(task.step()) : Stop.of(task).toString();
             return Optional.of("Your next task is %s, in step %s. Continue: %s. Stuck? %s".formatted(Verdict.titleOf(task), step,
                 LearnerContext.type("watch"), LearnerContext.type("hint")));
-        } else if (isAtEndOfLab() && progress.lab(String.valueOf(here().lab())).isFinished()) {
-            return Optional.empty();
+        } else if (isAtEndOfLab() && !hasPassedLab()) {
+            return Optional.of("Now let Kafka's own clients test your broker: " + LearnerContext.type("check"));
         }
-        return Optional.of(next().map(stop -> (hasTasks(stop) ? "Get your next task: " : "Get the rest of this lab's code: ")
-                + LearnerContext.type("start"))
-            .orElseGet(() -> "Now let Kafka's own clients test your broker: " + LearnerContext.type("check", here().lab())));
+        return next().map(stop -> redNow() + (hasTasks(stop) ? "Get your next task: " : "Get the rest of this lab's code: ")
+            + LearnerContext.type("start")).or(this::beforeExam);
+    }
+
+    /** Returns a sentence about a finished lab that has failed since, or nothing. */
+    private String redNow() {
+        var saved = progress.lab(lab().lab());
+        var red = isAtEndOfLab() && saved.isFinished() ? NextStep.redNow(lab().file(), saved) : "";
+        return red.isEmpty() ? "" : "The lab is done%s. For details: %s. ".formatted(red,
+            saved.isGreenAlone(lab().file()) ? LearnerContext.type("check", lab().lab()) : LearnerContext.type("check"));
+    }
+
+    private Optional<String> beforeExam() {
+        var isExamPassed = context.course().routes().stream().filter(Route::isFromScratch).anyMatch(progress::isFinalePassed);
+        var isDue = progress.lab(lab().lab()).isRepeatDue() || context.course().afterRoute(progress).isPresent();
+        return isExamPassed || !isDue ? Optional.empty() : Optional.of("Now check all eight labs together: %s. Then the exam: %s"
+            .formatted(LearnerContext.type("check", lab().lab()), LearnerContext.type(ExamRun.COMMAND)));
     }
 
     /** Returns the next stop. It is empty while a lab waits for its check, and after the last lab. */
     private Optional<Stop> next() {
         var here = here();
-        if (isAtEndOfLab() && !progress.lab(String.valueOf(here.lab())).isFinished()) {
+        if (isAtEndOfLab() && !hasPassedLab()) {
             return Optional.empty();
         }
         // An empty project begins in the lab that the learner has opened.
@@ -145,6 +175,16 @@ public final class TaskRoute {
     private Optional<Stop> stopAfter(Stop here) {
         return shared.pieces().all().stream().map(Stop::of).filter(here::comesBefore)
             .filter(stop -> hasTasks(stop) || isLastOfLab(stop)).findFirst();
+    }
+
+    private OwnBrokerLab lab() {
+        return context.course().ownBrokerLab(here().lab());
+    }
+
+    /** The earlier labs needn't be done, because they may have been skipped, or checked on another computer. */
+    private boolean hasPassedLab() {
+        var saved = progress.lab(lab().lab());
+        return isAtEndOfLab() && (saved.isFinished() || saved.isGreenAlone(lab().file()));
     }
 
     private boolean isAtEndOfLab() {
@@ -179,8 +219,8 @@ public final class TaskRoute {
         }
         if (!shared.read().position().isRecorded() || ProjectRecord.in(shared.sources()).isEmpty()) {
             shared.save(Passed.of(context).asRecord().withPace(Pace.TASKS));
-            progress.started(String.valueOf(here.lab()));
         }
+        progress.started(String.valueOf(here.lab()));
         if (pending().isEmpty()) {
             context.terminal().say("%s", nextStep(context).asParagraph());
         }
@@ -211,10 +251,11 @@ public final class TaskRoute {
                 .run(typed + " " + stepOrNull);
         } else if (shared.isEmpty() || here.lab() < numberOf(lab) && !shared.read().hasOtherDesign()) {
             new TaskStart(context, firstStopOf(lab), false, withOurs).run(typed);
-        } else if (here.lab() < numberOf(lab) || here.lab() == numberOf(lab) && advice().isPresent()) {
+        } else if (here.lab() < numberOf(lab) || here.lab() == numberOf(lab) && !(hasPassedLab() && pending().isEmpty())) {
             progress.started(String.valueOf(here.lab()));
             goOn(withOurs);
         } else {
+            progress.started(String.valueOf(here.lab()));
             context.terminal().say("Your project already has all the code for lab %s, so nothing has changed.", lab.lab());
             context.terminal().say("To go back to one of its steps: %s STEP", typed);
             context.terminal().say("%s", nextStep(context).asParagraph());

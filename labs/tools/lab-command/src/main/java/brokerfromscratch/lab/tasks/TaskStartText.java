@@ -168,7 +168,7 @@ record TaskStartText(LearnerContext context, Passed before, Stop target, Predica
             say("  test    %s, or %s whenever you save", quickTests, LearnerContext.type("watch"));
         }
         say("  then    %s", target.step() < lab().file().steps().size() ? LearnerContext.type("start")
-            : LearnerContext.type("check", target.lab()) + ", where Kafka's own clients test your broker");
+            : LearnerContext.type("check") + ", where Kafka's own clients test your broker");
     }
 
     private OwnBrokerLab lab() {

@@ -84,7 +84,7 @@ class PaceTest {
         var met = new ArrayList<Piece>();
         start("--tasks");
         for (var lab : labs) {
-            while (!next().contains("lab check " + lab.lab())) {
+            while (!next().endsWith("lab check")) {
                 met.addAll(answerTasksHere());
                 start();                            // at the end of a lab, this changes nothing
             }
@@ -151,7 +151,7 @@ class PaceTest {
     @DisplayName("counts a lab as done whose checks have passed as part of a later one")
     void earlierLab() throws Exception {
         course.progress().started("33");
-        printed(context -> new LiveProgress(context.progress(), context.terminal()).isStillGreen("Lab 31"));
+        printed(context -> new LiveProgress(context, labs.get(2), true).isStillGreen("Lab 31"));
 
         assertThat(course.progress().lab("31").isFinished()).isTrue();
         assertThat(course.progress().lab("32").isFinished()).isFalse();
