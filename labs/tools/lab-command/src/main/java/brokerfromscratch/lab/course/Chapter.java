@@ -2,9 +2,7 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -24,7 +22,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Matches the rest of a step in chapters 31 to 38, from its tour of our code on. */
     private static final Pattern FROM_TOUR =
         Pattern.compile("(?ms)^\\[discrete]\\R=== The (code around|given code).*?(?=^(\\[#[\\w-]+]\\R)?== )");
-    private static final String HINT_OF_TASK = "(?ms)#task-%s]$.*?^\\[%%collapsible\\.hint]\\R\\V+\\R====$(.*?)^====$";
+    private static final String FOLD_OF_TASK = "(?ms)#task-%s]$.*?^\\[%%collapsible\\.%s]\\R\\V+\\R====$(.*?)^====$";
 
     /** It has no lines if this copy of the course has no book. */
     public static Chapter of(CourseLab lab) {
@@ -38,17 +36,15 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
             .replaceAll("$1\n----\n" + Matcher.quoteReplacement(note) + "\n----"));
     }
 
-    /** Returns the folded hint of each task in a step. */
-    static List<LabFile.Hint> hintsOfTasks(OwnBrokerLab lab, int step) {
-        var hints = new ArrayList<LabFile.Hint>();
-        for (var task : lab.pieces().of(Integer.parseInt(lab.lab()), step).stream().filter(Piece::isTask).toList()) {
-            var hint = of(lab, text -> Pattern.compile(HINT_OF_TASK.formatted(task.name())).matcher(text).results().findFirst()
-                .map(found -> "For " + task.task().method() + ": " + found.group(1).strip()).orElse(""));
-            if (!hint.lines.isEmpty()) {
-                hints.add(new LabFile.Hint(LabFile.Level.question, String.join("\n", hint.lines).strip()));
-            }
-        }
-        return hints;
+    /**
+     * Returns the text of a fold below a task, without our code. It is empty if this copy of the course has no book.
+     *
+     * @param kind {@code hint} or {@code answer}
+     */
+    public static List<String> foldOf(CourseLab lab, Piece task, String kind) {
+        var fold = of(lab, text -> Pattern.compile(FOLD_OF_TASK.formatted(task.name(), kind)).matcher(text).results().findFirst()
+            .map(found -> found.group(1).replaceAll("(?m)^answer::.*", "")).orElse(""));
+        return String.join("\n", fold.lines).strip().lines().toList();
     }
 
     private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.check.Fingerprint;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -41,6 +42,9 @@ public final class LabProgress {
     Boolean repeatDue;
     /** How many hints were shown, by step. */
     SortedMap<Integer, Integer> hints = new TreeMap<>();
+
+    /** The same by a task's name, in labs 31 to 38. Our answer counts as the last hint. */
+    SortedMap<String, Integer> taskHints = new TreeMap<>();
 
     LabProgress() {}
 
@@ -128,6 +132,10 @@ public final class LabProgress {
 
     public int hintsShown(int step) {
         return hints.getOrDefault(step, 0);
+    }
+
+    public int hintsShown(Piece task) {
+        return taskHints.getOrDefault(task.name(), 0);
     }
 
     /** True if every core step is green. */

@@ -7,7 +7,6 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.LabFile;
-import java.util.List;
 import java.util.Optional;
 
 /** What the learner's commands need: the course, the learner's progress and the terminal. */
@@ -75,13 +74,6 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         return lab.steps().stream()
             .filter(step -> ofTask.map(stop -> stop.step() == step.number()).orElse(!saved.isGreen(step.number())))
             .findFirst().orElse(lab.steps().get(0));
-    }
-
-    /** Returns a step's hints. Task by task, they are about its tasks, because the learner was given the rest. */
-    public List<LabFile.Hint> hints(CourseLab lab, LabFile.Step step) {
-        var ofTasks = hasPace(Pace.TASKS) && lab instanceof OwnBrokerLab own
-            ? Chapter.hintsOfTasks(own, step.number()) : List.<LabFile.Hint>of();
-        return ofTasks.isEmpty() ? step.hints() : ofTasks;
     }
 
     private static int number(String typed, LabFile lab) {

@@ -330,6 +330,10 @@ public final class Progress {
         changeLab(lab, progress -> progress.hints.merge(step, count, Math::max));
     }
 
+    public void hintsShown(Piece task, int count) {
+        changeLab(String.valueOf(task.lab()), progress -> progress.taskHints.merge(task.name(), count, Math::max));
+    }
+
     public void solutionShown(String lab, int step) {
         changeLab(lab, progress -> progress.solutions.add(step));
     }

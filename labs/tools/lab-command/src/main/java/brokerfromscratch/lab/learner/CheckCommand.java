@@ -24,6 +24,7 @@ import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.slips.Occasion;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,6 +163,7 @@ public final class CheckCommand implements Callable<Integer> {
             }
             if (isOfProject()) {
                 passed.join().note(report);
+                TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.join().project())).forEach(terminal::say);
                 TaskRoute.through(lab, context).filter(any -> report.exitCode() == 0).flatMap(TaskRoute::advice)
                     .ifPresent(terminal::say);
             }

@@ -1,18 +1,26 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
-import java.util.List;
+import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "hint", description = {
     "Shows the next hint for a step: first a question, then the idea, then almost the code. Hints are free.",
+    "Task by task, it helps with the first task that is open or fails: first with a hint, and then with our answer.",
     "Example: ./lab hint 02 3"})
 public final class HintCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -22,62 +30,69 @@ public final class HintCommand extends LearnerCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "The step (default: the first open one).")
     private String typedStep;
 
-    @Option(names = "--all", description = "Show all hints for the step.")
+    @Option(names = "--all", description = "Show all hints again or at once, but no answer that you haven't seen.")
     private boolean all;
 
     @Override
-    int at(LearnerContext context) {
-        var chosen = context.labForStep("hint", typed, typedStep);
-        var lab = chosen.file();
-        var step = context.step(lab, typedStep);
-        var hints = context.hints(chosen, step);
-        if (hints.isEmpty()) {
+    int at(LearnerContext context) throws IOException {
+        var lab = context.labForStep("hint", typed, typedStep);
+        var step = context.step(lab.file(), typedStep);
+        var terminal = context.terminal();
+        var open = openTask(context, lab, typedStep == null ? null : step);
+        var hints = open.map(task -> Hints.ofTask(context, task)).orElseGet(() -> Hints.ofStep(context, lab, step));
+        var route = TaskRoute.through(lab, context);
+        if (open.isEmpty() && hints.task() != null && typedStep == null && route.orElseThrow().stepIn(lab.lab()).isPresent()) {
+            terminal.say("No task is open or failing.%n%s", TaskRoute.nextStep(context).asParagraph());
+            return 0;
+        }
+        if (hints.all().isEmpty()) {
             throw new LabException("step %d of lab %s has no hints. Its solution: %s"
                 .formatted(step.number(), lab.folder(), LearnerContext.type("solution", lab.lab(), step.number())));
         }
-        var shown = Math.min(hints.size(), context.progress().lab(lab.lab()).hintsShown(step.number()));
-        var again = all || shown == hints.size();
-        var upTo = again ? hints.size() : shown + 1;
-        context.terminal().say("Lab %s, step %d: %s", lab.folder(), step.number(), step.title());
-        for (int i = again ? 0 : shown; i < upTo; i++) {
-            show(hints.get(i), i + 1, context);
-        }
-        context.progress().hintsShown(lab.lab(), step.number(), upTo);
-        context.terminal().say("");
-        context.terminal().say("%s", whatIsLeft(lab, step, hints.size() - upTo));
-        if (TaskRoute.through(chosen, context).isPresent()) {
-            context.terminal().say("To use our answer instead: %s", LearnerContext.type("start --ours"));
-        } else if (chosen instanceof OwnBrokerLab) {
-            context.terminal().say("The guided way builds this step line by line: %s", LearnerContext.type("book", lab.lab()));
+        var shown = hints.shown();
+        show(hints, all || shown == hints.all().size() ? 0 : shown, all ? hints.harmless() : shown + 1, terminal);
+        if (route.isEmpty() && lab instanceof OwnBrokerLab) {
+            terminal.say("The guided way builds this step line by line: %s", LearnerContext.type("book", lab.lab()));
         }
         return 0;
     }
 
-    private static void show(LabFile.Hint hint, int number, LearnerContext context) {
-        context.terminal().say("");
-        context.terminal().say("%s", heading(hint, number));
-        context.terminal().say("%s", hint.level() == LabFile.Level.code ? Paragraph.asWritten("  ", hint.text())
-            : Paragraph.indented("  ", hint.text()));
+    /**
+     * Task by task, returns the first task that is open or fails. It runs the quick tests if only they can tell.
+     *
+     * @param stepOrNull without one, any pending task counts for the lab that the project is in
+     */
+    static Optional<Piece> openTask(LearnerContext context, CourseLab lab, LabFile.Step stepOrNull) throws IOException {
+        var route = TaskRoute.through(lab, context);
+        if (route.isEmpty()) {
+            return Optional.empty();
+        }
+        var own = (OwnBrokerLab) lab;
+        var help = stepOrNull == null && route.get().stepIn(lab.lab()).isPresent() ? route.get().help()
+            : new TaskHelp(context, task -> lab.lab().equals(String.valueOf(task.lab()))
+                && (stepOrNull == null || stepOrNull.number() == task.step()));
+        if (help.toTest().isEmpty()) {
+            return help.choose(Optional.empty());
+        }
+        try (var tests = new RulesRun(context.repository(), own.check(), own::pieces)) {
+            var passed = Passed.of(context);
+            var report = tests.ofTasks(own.sourceRoot(), help.toTest());
+            passed.note(report);
+            return help.choose(Optional.of(report));
+        }
     }
 
-    static String heading(LabFile.Hint hint, int number) {
-        return "Hint " + number + ", " + switch (hint.level()) {
-            case question -> "a question";
-            case idea -> "the idea";
-            case code -> "almost the code";
-        };
-    }
-
-    /** Returns the text for a window of any width: each paragraph is one line, unless it was arranged by hand. */
-    static List<String> paragraphs(LabFile.Hint hint) {
-        var isArranged = hint.level() == LabFile.Level.code || hint.text().contains("\n ");
-        var text = isArranged ? hint.text() : hint.text().replaceAll("(?<=.)\n(?=.)", " ");
-        return Paragraph.asWritten("  ", text).lines().toList();
-    }
-
-    private static String whatIsLeft(LabFile lab, LabFile.Step step, int left) {
-        return left == 0
-            ? "There are no more hints for this step. Still stuck? " + LearnerContext.type("solution", lab.lab(), step.number())
-            : "%d more: %s".formatted(left, LearnerContext.type("hint", lab.lab(), step.number()));
+    /** Prints the hints from one index up to another, and what is left after them. */
+    static void show(Hints hints, int from, int upTo, Terminal terminal) {
+        var end = hints.reveal(upTo);
+        terminal.say("%s", hints.title());
+        for (int i = from; i < end; i++) {
+            var hint = hints.all().get(i);
+            terminal.say("%n%s%n%s", hints.heading(i), hint.level() == LabFile.Level.code ? Paragraph.asWritten("  ", hint.text())
+                : Paragraph.indented("  ", hint.text()));
+        }
+        terminal.say("");
+        hints.whatIsLeft(LearnerContext.type("hint", hints.lab().lab(), hints.step().number()))
+            .forEach(line -> terminal.say("%s", line));
     }
 }

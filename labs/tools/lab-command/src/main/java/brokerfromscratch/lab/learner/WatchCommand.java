@@ -3,7 +3,6 @@ package brokerfromscratch.lab.learner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import brokerfromscratch.lab.NotJudged;
-import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
@@ -18,6 +17,7 @@ import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.FullScreen;
+import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
     "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
     "One screen shows the next requirement. Press a key for a hint, the step, the chapter, the report or the moment.",
     "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs, and n gets the next task.",
+    "Once a task has passed, a shows our answer and the reasons for it.",
     "Naming a later lab then jumps there, with our answers to the tasks you skip. At a terminal, it asks first.",
     "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
@@ -142,14 +143,15 @@ public final class WatchCommand implements Callable<Integer> {
                 report.ifPresent(quick -> {
                     terminal.say("%n%s  The quick tests", now());
                     quick.lines().forEach(line -> terminal.say("%s", line));
+                    TaskHelp.whereToReadOn(TaskHelp.solvedIn(quick, context.course().ownBroker().read())).forEach(terminal::say);
                     route.filter(TaskRoute::canGoOn).flatMap(TaskRoute::advice).ifPresent(terminal::say);
                 });
                 return !isLeft.getAsBoolean() && report.filter(quickTests::saysAll).isEmpty();
             }
         };
         var watch = new Watch(engine, jobs, live, result -> show(result, lab, live, terminal));
-        terminal.say("Checking %s whenever you save. In a second terminal: %s hint %s. Ctrl-C stops this.", lab.folder(),
-            OperatingSystem.labCommand(), lab.lab());
+        terminal.say("Checking %s whenever you save. In a second terminal: %s. Ctrl-C stops this.", lab.folder(),
+            route.isPresent() ? LearnerContext.type("hint") : LearnerContext.type("hint", lab.lab()));
         while (!isLeft.getAsBoolean()) {
             next(watch, terminal);
         }

@@ -9,6 +9,8 @@ import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.FullScreen;
@@ -18,6 +20,7 @@ import brokerfromscratch.lab.screen.Standing;
 import brokerfromscratch.lab.screen.WatchScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,7 +93,11 @@ final class WatchState {
     }
 
     private String afterTasks() {
-        return canGoOn() ? "Press n to go on." : "";
+        return (offerOfReasoning() + (canGoOn() ? "Press n to go on." : "")).strip();
+    }
+
+    private String offerOfReasoning() {
+        return solved().isEmpty() ? "" : "Press a for our answer and our reasoning.\n";
     }
 
     boolean isOver() {
@@ -180,6 +187,7 @@ final class WatchState {
         answer = key == FullScreen.NONE ? answer : null;
         switch (key) {
             case 'h' -> hint();
+            case 'a' -> reasoning();
             case 's' -> chapter(true);
             case 'c' -> chapter(false);
             case 'r' -> report(window);
@@ -214,27 +222,50 @@ final class WatchState {
         return isAtTask ? Optional.of(context.step(lab.file(), null)) : standing.step();
     }
 
-    /** Shows the next hint below those that were shown before. */
+    /** Shows the next hint below those that were shown before. A task's answer comes only while its announcement is open. */
     private void hint() {
-        var step = step().orElse(null);
-        var hints = step == null ? List.<LabFile.Hint>of() : context.hints(lab, step);
-        if (hints.isEmpty()) {
-            answer = "There's no hint for this one. Press c to see if the chapter helps.";
+        var hints = route().flatMap(route -> route.help().choose(Optional.ofNullable(quick)))
+            .map(task -> Hints.ofTask(context, task)).or(() -> step().map(step -> Hints.ofStep(context, lab, step))
+                .filter(ofStep -> ofStep.task() == null || !showsTasks()))
+            .filter(found -> !found.all().isEmpty()).orElse(null);
+        if (hints == null) {
+            answer = showsTasks() ? "No task is open or failing."
+                : "There's no hint for this one. Press c to see if the chapter helps.";
             return;
         }
-        var shown = Math.min(hints.size(), context.progress().lab(lab.lab()).hintsShown(step.number()) + 1);
-        context.progress().hintsShown(lab.lab(), step.number(), shown);
+        var shown = hints.reveal(isOpen(hints.title()) ? hints.shown() + 1 : Math.min(hints.shown() + 1, hints.harmless()));
         var text = new ArrayList<String>();
         var newest = 0;
-        for (var hint : hints.subList(0, shown)) {
+        for (int i = 0; i < shown; i++) {
             newest = text.size();
-            text.add(HintCommand.heading(hint, hints.indexOf(hint) + 1));
-            text.addAll(HintCommand.paragraphs(hint));
+            text.add(hints.heading(i));
+            text.addAll(paragraphs(hints.all().get(i)));
             text.add("");
         }
-        text.add(shown < hints.size() ? "Press h for the next one."
-            : "There are no more hints. Still stuck? " + LearnerContext.type("solution", lab.lab(), step.number()));
-        page = new Page("Step %d: %s".formatted(step.number(), step.title()), text, newest);
+        text.addAll(hints.whatIsLeft("press h"));
+        page = new Page(hints.title(), text, newest);
+    }
+
+    /** Returns the text for a window of any width: each paragraph is one line, unless it was arranged by hand. */
+    private static List<String> paragraphs(LabFile.Hint hint) {
+        var isArranged = hint.level() == LabFile.Level.code || hint.text().contains("\n ");
+        var text = isArranged ? hint.text() : hint.text().replaceAll("(?<=.)\n(?=.)", " ");
+        return Paragraph.asWritten("  ", text).lines().toList();
+    }
+
+    /** Shows what the chapter has folded away below each task that has passed. */
+    private void reasoning() {
+        var text = new ArrayList<String>();
+        for (var task : solved()) {
+            text.addAll(List.of(Verdict.titleOf(task), "", Paragraph.asWritten("  ", TaskHelp.answerTo(task)), ""));
+            text.addAll(Chapter.foldOf(context.course().ownBrokerLab(task.lab()), task, "answer"));
+            text.add("");
+        }
+        page = text.isEmpty() ? page : new Page("Our answer, and why", text, 0);
+    }
+
+    private List<Piece> solved() {
+        return quick == null ? List.of() : TaskHelp.solvedIn(quick, context.course().ownBroker().read());
     }
 
     /** Opens the chapter at the step, or where the reading for that step begins. After the last one, that is the moment. */
@@ -291,7 +322,7 @@ final class WatchState {
         }
         var next = route().isPresent() ? Optional.of("your next task").filter(any -> canGoOn())
             : context.course().next(lab.lab(), context.progress()).map(number -> "lab " + context.lab(number).folder());
-        return next.map("Press c for the end of the chapter, and n for %s."::formatted)
+        return offerOfReasoning() + next.map("Press c for the end of the chapter, and n for %s."::formatted)
             .orElseGet(() -> TaskRoute.nextStep(context).inOneLine())
             + (context.progress().lab(lab.lab()).isFinished() ? "" : "\n" + TaskRoute.NOT_DONE_YET);
     }

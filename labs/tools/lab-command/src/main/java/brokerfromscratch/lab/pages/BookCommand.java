@@ -1,10 +1,15 @@
 package brokerfromscratch.lab.pages;
 
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.pieces.Piece;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -14,9 +19,13 @@ import picocli.CommandLine.Parameters;
     "The book is rebuilt if a page has changed. It works offline and can be opened only on this machine.",
     "Add --all to build two PDFs as well, or --epub to build an e-book."})
 public final class BookCommand extends ReadCommand implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "NN",
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The chapter, for example 02, or a page, such as take-it-to-work.")
     private String typed;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TASK",
+        description = "Chapters 31 to 38: open our answer to this task, such as originalOf.")
+    private String task;
 
     @Option(names = "--all",
         description = "Also build the PDFs and show where they are (about 20 minutes).")
@@ -31,14 +40,24 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
     @Override
     public Integer call() throws Exception {
         var page = typed == null ? "index.html" : page(typed, Repository.ofThisCommand().root().resolve("book"));
+        var anchor = task == null ? "" : anchorOf(task, page, Course.of(Repository.ofThisCommand()).ownBroker().pieces().tasks());
         if (all) {
             make(Publication.PAPER);
         }
         if (epub) {
             make(Publication.EPUB);
         }
-        read(Publication.BOOK, page, mine);
+        read(Publication.BOOK, page + anchor, mine);
         return 0;
+    }
+
+    /** Returns the end of the address that unfolds a task's answer. */
+    static String anchorOf(String method, String page, List<Piece> tasks) {
+        var here = tasks.stream().filter(each -> page.startsWith("chapters/" + each.lab() + "-")).toList();
+        var names = here.stream().map(each -> each.task().method()).collect(Collectors.joining(", "));
+        return here.stream().filter(each -> each.task().method().equalsIgnoreCase(method)).findFirst()
+            .map(found -> "#answer-" + found.name()).orElseThrow(() -> new WrongUse("this page has no task '%s'. %s"
+                .formatted(method, here.isEmpty() ? "Only chapters 31 to 38 have tasks" : "Its tasks: " + names)));
     }
 
     /** The name of a chapter wins over that of another page. */

@@ -46,7 +46,9 @@ abstract class ReadCommand {
         var code = mine ? LearnerCode.announced(repository, System.out::println) : null;
         new BookBuild(repository, terminal).print(reading);
         if (noServe) {
-            terminal.say("Open in a browser: %s", repository.show(reading.folder(repository).resolve(page)));
+            var folder = reading.folder(repository);        // only an address can have an anchor, not a path
+            terminal.say("Open in a browser: %s",
+                page.contains("#") ? folder.toUri() + page : repository.show(folder.resolve(page)));
         } else {
             var classPath = new ArrayList<>(Layers.classPath(repository));
             classPath.add(repository.jarOf("labs/tools/playground", "playground"));

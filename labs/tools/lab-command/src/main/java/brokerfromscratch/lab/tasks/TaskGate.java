@@ -53,6 +53,7 @@ record TaskGate(LearnerContext context, Stop here) {
                         Verdict.titleOf(task), report.of(task).decisive().title(), quickTestsOf(task));
                 }
             }
+            TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.project())).forEach(line -> say("%s", line));
             passed.note(report);
             say("");
         }

@@ -112,6 +112,13 @@ public final class TaskRoute {
         return Passed.of(context).pending();
     }
 
+    /** Returns the help for all pending tasks, and for those of this step, whose quick tests can fail although it is green. */
+    public TaskHelp help() {
+        var here = here();
+        var pending = pending();
+        return new TaskHelp(context, task -> pending.contains(task) || Stop.of(task).equals(here));
+    }
+
     /** Returns true if {@link #goOn} would bring new code without waiting for a task. */
     public boolean canGoOn() {
         return shared.read().isIncomplete() || pending().isEmpty() && next().isPresent() && obstacle().isEmpty();
