@@ -52,6 +52,7 @@ steps:
           for the controller. Add an entry for each topic in the request; for now, every entry carries an error.
       - level: code
         text: |
+          host and port:  from advertised.listeners, or from listeners if that isn't set
           var response = new MetadataResponseData().setClusterId("mine").setControllerId(id);
           response.brokers().add(new MetadataResponseBroker().setNodeId(id).setHost(host).setPort(port));
           for (var name : request.isAllTopics() ? yourTopics : request.topics())          // request is a MetadataRequest
@@ -76,5 +77,9 @@ steps:
         text: |
           for (var topic : request.data().topics())
               response.topics().add(new CreatableTopicResult().setName(topic.name()).setErrorCode(create(topic).code()));
+          in create, once a count of -1 has become 1:
+              if (!name.matches("[a-zA-Z0-9._-]{1,249}") || name is "." or "..") return Errors.INVALID_TOPIC_EXCEPTION;
+              if (the topic exists) return Errors.TOPIC_ALREADY_EXISTS;
+              if (count < 1 || count > MAX_PARTITIONS) return Errors.INVALID_PARTITIONS;
           and in Metadata, for each partition:
               new MetadataResponsePartition().setPartitionIndex(i).setLeaderId(id).setReplicaNodes(List.of(id)).setIsrNodes(List.of(id))

@@ -29,7 +29,7 @@ steps:
           var batch = records.batches().iterator().next();
           batch.ensureValid();                                                   // throws CorruptRecordException
           batch.setLastOffset(endOffset + batch.countOrNull() - 1);
-          endOffset = batch.lastOffset() + 1;
+          keep the records;  endOffset = batch.lastOffset() + 1;
           result.setIndex(index).setBaseOffset(batch.baseOffset());
           InitProducerId:  new InitProducerIdResponseData().setProducerId(aNewId)
 
@@ -50,6 +50,8 @@ steps:
           search by time, which you may reject.
       - level: code
         text: |
+          if (offset < 0 || offset > endOffset) throw Errors.OFFSET_OUT_OF_RANGE.exception();
+          var chosen = the batches with lastOffset() >= offset, in order;
           var bytes = ByteBuffer.allocate(sumOfSizes);
           for (var batch : chosen) bytes.put(batch.buffer());
           new FetchResponseData.PartitionData().setPartitionIndex(index).setHighWatermark(endOffset).setLastStableOffset(endOffset)

@@ -46,7 +46,8 @@ steps:
       - level: code
         text: |
           while (true) {
-              if (less than a header is left || length < 0 || length > what is left || crcOf(entry) != storedCrc) break;
+              if (less than a header is left || length < 0 || length > what follows the header) break;
+              if (crcOf(entry) != storedCrc) break;
               apply(entry);  end += HEADER_BYTES + length;
           }
           file.setLength(end);
@@ -64,15 +65,17 @@ steps:
           whether a batch is a retry, is the next one, or has come too early?
       - level: idea
         text: |
-          For each partition, producer id and epoch, keep the first sequence number and the offset of each of the last five
-          batches. If you record them as part of appending, replaying the file rebuilds them for free. Use random producer ids,
-          because a counter would start over after a restart.
+          For each partition, producer id and epoch, keep the first and last sequence number and the offset of each of the last
+          five batches. If you record them as part of appending, replaying the file rebuilds them for free. Use random producer
+          ids, because a counter would start over after a restart.
       - level: code
         text: |
           if (batch.hasProducerId()) {
               var lastFive = the batches of new Key(batch.producerId(), batch.producerEpoch()) in this partition;
-              for (var stored : lastFive) if (stored.baseSequence() == batch.baseSequence()) return stored.baseOffset();
-              var expected = lastFive.isEmpty() ? 0 : lastFive.getLast().lastSequence() + 1;
+              for (var stored : lastFive)
+                  if (stored.baseSequence() == batch.baseSequence() && stored.lastSequence() == batch.lastSequence())
+                      return stored.baseOffset();
+              var expected = lastFive.isEmpty() ? 0 : DefaultRecordBatch.incrementSequence(lastFive.getLast().lastSequence(), 1);
               if (batch.baseSequence() != expected) throw Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.exception();
           }
 
@@ -96,7 +99,7 @@ steps:
         text: |
           var deadline = now() + request.maxWaitMs();
           var response = read(request);
-          while (size(response) < request.minBytes() && !hasError(response) && now() < deadline) {
+          while (size(response) < request.minBytes() && !hasError(response) && no limit kept records out && now() < deadline) {
               lock.wait(Math.max(1, deadline - now()));
               response = read(request);
           }

@@ -26,8 +26,9 @@ steps:
       - level: code
         text: |
           FindCoordinator:  new FindCoordinatorResponseData().setNodeId(id).setHost(host).setPort(port)
-          OffsetCommit:     offsets.put(new Key(groupId, topic.name(), partition.partitionIndex()), partition.committedOffset())
-          OffsetFetch:      new OffsetFetchResponsePartition().setPartitionIndex(index).setCommittedOffset(offsets.getOrDefault(key, -1L))
+          OffsetCommit:     commits.put(new Key(groupId, topic.name(), partition.partitionIndex()), partition)
+          OffsetFetch:      var result = new OffsetFetchResponsePartition().setPartitionIndex(index).setCommittedOffset(-1);
+                            if (commit != null) result.setCommittedOffset(commit.committedOffset()).setMetadata(commit.committedMetadata());
                             for the partitions in request.topics(), or, if that is null, for all keys of the group
 
   - number: 2
@@ -49,9 +50,12 @@ steps:
           member id. Return the one for its own id.
       - level: code
         text: |
-          var protocol = the first of request.protocols() for which each member has protocols().find(name) != null;
-          new JoinGroupResponseData().setGenerationId(++generation).setProtocolName(protocol.name()).setMemberId(id).setLeader(id)
-              .setMembers(List.of(new JoinGroupResponseMember().setMemberId(id).setMetadata(protocol.metadata())))
+          generation++;  leader = the oldest member;
+          var protocol = the name of the leader's first protocol for which each member has protocols().find(name) != null;
+          for each member:  forget its old assignment, and respond with
+              new JoinGroupResponseData().setGenerationId(generation).setProtocolName(protocol).setMemberId(id).setLeader(leader.id)
+          only the leader's response also gets setMembers, with this for each member:
+              new JoinGroupResponseMember().setMemberId(id).setMetadata(its protocols().find(protocol).metadata())
           new SyncGroupResponseData().setAssignment(the assignment in the request whose memberId is id)
 
   - number: 3

@@ -28,13 +28,16 @@ steps:
       - level: code
         text: |
           join:   if (no protocol of the request is known to all other members) throw INCONSISTENT_GROUP_PROTOCOL
-                  phase = JOINING;  member.request = request;  member.hasRejoined = true;  oldGeneration = generation;
-                  if (all members have rejoined) {
-                      generation++;  choose a shared protocol;  give each its response, and clear its hasRejoined;
-                      phase = SYNCING;  notifyAll();
+                  member.request = request;  member.hasRejoined = true;  oldGeneration = generation;
+                  rebalance();  while (generation == oldGeneration) wait();
+          leave:  remove the member;  rebalance();
+          enter:  phase = next;  phaseBeganMs = now();  notifyAll();
+          rebalance:
+                  if (phase != JOINING) enter(JOINING);
+                  if (there are members, and all have rejoined) {
+                      begin the next generation as in lab 34;  clear each hasRejoined;  enter(SYNCING);
                   }
-                  while (generation == oldGeneration) wait();
-          sync:   if (member is the leader && phase == SYNCING) { store the plan;  phase = STABLE;  notifyAll(); }
+          sync:   if (member is the leader && phase == SYNCING) { store the plan;  enter(STABLE); }
                   while (phase == SYNCING && the generation is still that of the request) wait();
                   if (phase != STABLE || the generation has changed) throw REBALANCE_IN_PROGRESS
 
@@ -56,8 +59,9 @@ steps:
       - level: code
         text: |
           each request of a member, and the end of each wait:   member.sessionEndsAtMs = now() + sessionTimeoutMs;
-          the timer:  if (!member.isWaiting && (now() > member.sessionEndsAtMs
-                              || phase != STABLE && now() > phaseBeganMs + rebalanceTimeoutMs)) leave(member);
+          the timer:  var expired = a list of the members with !member.isWaiting && (now() > member.sessionEndsAtMs
+                              || phase != STABLE && now() > phaseBeganMs + its rebalanceTimeoutMs);
+                      for (var member : expired) leave(member);          // only now, because leave can begin a new phase
 
   - number: 3
     title: Refuse the late
@@ -78,5 +82,6 @@ steps:
         text: |
           if (generation >= 0 || !members.isEmpty()) {
               if (!members.containsKey(memberId)) throw Errors.UNKNOWN_MEMBER_ID.exception();
+              renew the member's session;
               if (generation != this.generation) throw Errors.ILLEGAL_GENERATION.exception();
           }

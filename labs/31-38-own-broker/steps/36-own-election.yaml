@@ -53,6 +53,7 @@ steps:
           any message or answer:  if (its term > term) { term = its term;  votedFor = nobody;  role = FOLLOWER;  leader = nobody; }
           VOTE:       yes = its term == term && (votedFor == nobody || votedFor == sender);  if (yes) { votedFor = sender;  restart the timer; }
           HEARTBEAT:  if (its term == term) { role = FOLLOWER;  leader = sender;  restart the timer; }
+          timer:      if (role != LEADER && it has run out) { term++;  votedFor = self;  role = CANDIDATE;  leader = nobody;  restart it; }
           an answer:  ignore it unless you asked in this term;  a CANDIDATE with 2 of 3 votes becomes the LEADER
 
   - number: 3

@@ -27,9 +27,11 @@ steps:
       - level: code
         text: |
           follower:  if (start > size || termAt(start - 1) != message.termBefore) return NO, with its size;
-                     append those entries that it does not have;  force;  commitUpTo(min(message.committed, start + entries.size()));  return YES;
-          leader:    NO:   next[follower] = min(start - 1, the follower's size);
-                     YES:  next[follower] = matching[follower] = start + entries.size();  commitUpTo(the larger matching of the two followers);
+                     end = start + entries.size();  append those entries that it does not have;  if (there are entries) force;
+                     commitUpTo(min(message.committed, end));  return YES;
+          leader:    NO:   next[follower] = min(start - 1, the follower's size);  forget matching[follower];
+                     YES:  next[follower] = matching[follower] = end;  copies = 1 + the followers with matching >= end;
+                           if (copies > voters / 2 && termAt(end - 1) == term) commitUpTo(end);
           a change:  append;  notifyAll();  wait until its index is applied;  return the response of that
 
   - number: 2
