@@ -118,12 +118,12 @@ function makeStepsFoldable() {
 }
 
 /**
- * Opens the guided way or the notes on a design into which a link leads.
+ * Opens the guided way, the notes on a design or the answer into which a link leads.
  * @param {string} hash
  */
 function revealFold(hash) {
   const target = targetOf(hash);
-  const fold = target?.closest('details:is(.guided, .design):not([open])');
+  const fold = target?.closest('details:is(.guided, .design, .answer):not([open])');
   if (!target || !fold) return;
   fold.setAttribute('open', '');
   target.scrollIntoView();

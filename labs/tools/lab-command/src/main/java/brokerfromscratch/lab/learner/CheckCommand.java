@@ -157,13 +157,15 @@ public final class CheckCommand implements Callable<Integer> {
             var passed = CompletableFuture.supplyAsync(() -> isOfProject() ? Passed.of(context) : null);    // beside the tests
             var report = tasks == null ? tests.ofLab(job.sources(), number) : tests.ofTasks(job.sources(), tasks);
             report.lines().forEach(line -> terminal.say("%s", line));
+            if (isOfProject()) {
+                TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.join().project())).forEach(terminal::say);
+            }
             if (!report.compiles() || report.has(Verdict.Kind.FAILED)) {
                 sayDifferences(lab, report.compiles() ? Occasion.Kind.FAILED_RULE : Occasion.Kind.COMPILE_ERROR,
                     report.failures(), terminal);
             }
             if (isOfProject()) {
                 passed.join().note(report);
-                TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.join().project())).forEach(terminal::say);
                 TaskRoute.through(lab, context).filter(any -> report.exitCode() == 0).flatMap(TaskRoute::advice)
                     .ifPresent(terminal::say);
             }

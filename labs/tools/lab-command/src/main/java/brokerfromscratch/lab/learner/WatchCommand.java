@@ -38,9 +38,9 @@ import picocli.CommandLine.Parameters;
 @Command(name = "watch", description = {
     "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
     "One screen shows the next requirement. Press a key for a hint, the step, the chapter, the report or the moment.",
-    "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs, and n gets the next task.",
-    "Once a task has passed, a shows our answer and the reasons for it.",
-    "Naming a later lab then jumps there, with our answers to the tasks you skip. At a terminal, it asks first.",
+    "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs.",
+    "Once a task has passed, the key a shows our answer and our reasoning, and n gets the next task.",
+    "Task by task, naming a later lab jumps there, with our answers to skipped tasks. At a terminal, it asks first.",
     "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",

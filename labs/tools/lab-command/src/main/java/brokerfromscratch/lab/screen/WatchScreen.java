@@ -68,7 +68,8 @@ public final class WatchScreen {
         var holding = standing.holding();
         var steps = report.lab().steps().stream()
             .map(step -> mark(holding.contains(Standing.green(step.number()))) + " " + step.number());
-        var marks = Stream.concat(steps, Stream.of(mark(report.isOwnMomentGreen()) + " moment")).collect(Collectors.joining("  "));
+        var marks = Stream.concat(steps, Stream.of(mark(report.isOwnMomentGreen()) + " moment"))
+            .collect(Collectors.joining("  "));
         return Line.between(Tone.STRONG, "Lab %s: %s".formatted(report.lab().lab(), report.lab().title()), marks, window.width());
     }
 

@@ -29,7 +29,7 @@ public final class TaskHelp {
         candidates = Stream.concat(pending.stream(), unproven).distinct().toList();
     }
 
-    /** Returns the tasks whose quick tests must run before {@link #choose}. Usually the code alone decides, and there are none. */
+    /** Returns the tasks whose quick tests must run before {@link #choose}. Usually there are none: the code decides. */
     public List<Piece> toTest() {
         var isClear = !pending.isEmpty() && (pending.size() == 1 || passed.project().state(pending.get(0)) != TaskState.READERS);
         return isClear ? List.of() : candidates;

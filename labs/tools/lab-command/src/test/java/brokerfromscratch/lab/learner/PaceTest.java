@@ -84,7 +84,7 @@ class PaceTest {
         var met = new ArrayList<Piece>();
         start("--tasks");
         for (var lab : labs) {
-            while (!next().endsWith("lab check")) {
+            while (!next().contains("Now let Kafka's own clients")) {
                 met.addAll(answerTasksHere());
                 start();                            // at the end of a lab, this changes nothing
             }
