@@ -78,7 +78,7 @@ steps:
           for (var topic : request.data().topics())
               response.topics().add(new CreatableTopicResult().setName(topic.name()).setErrorCode(create(topic).code()));
           in create, once a count of -1 has become 1:
-              if (!name.matches("[a-zA-Z0-9._-]{1,249}") || name is "." or "..") return Errors.INVALID_TOPIC_EXCEPTION;
+              if (!name.matches("[a-zA-Z0-9._-]{1,249}")) return Errors.INVALID_TOPIC_EXCEPTION;
               if (the topic exists) return Errors.TOPIC_ALREADY_EXISTS;
               if (count < 1 || count > MAX_PARTITIONS) return Errors.INVALID_PARTITIONS;
           and in Metadata, for each partition:
