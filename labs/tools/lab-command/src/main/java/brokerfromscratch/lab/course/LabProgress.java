@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.check.Fingerprint;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -36,8 +37,14 @@ public final class LabProgress {
     /** True if the learner took our files in this lab, otherwise null. The code that {@code --tasks} gives doesn't count. */
     Boolean taken;
     boolean moment;
+
+    /** True if a moment of labs 32 to 38 has passed, but the earlier labs' checks haven't passed after it. Otherwise null. */
+    Boolean repeatDue;
     /** How many hints were shown, by step. */
     SortedMap<Integer, Integer> hints = new TreeMap<>();
+
+    /** The same by a task's name, in labs 31 to 38. Our answer counts as the last hint. */
+    SortedMap<String, Integer> taskHints = new TreeMap<>();
 
     LabProgress() {}
 
@@ -114,8 +121,21 @@ public final class LabProgress {
         return moment;
     }
 
+    public boolean isRepeatDue() {
+        return Boolean.TRUE.equals(repeatDue);
+    }
+
+    /** True if the lab's own steps and its own moment are green, whatever the earlier labs are. */
+    public boolean isGreenAlone(LabFile lab) {
+        return isCoreGreen(lab) && (moment || isRepeatDue());
+    }
+
     public int hintsShown(int step) {
         return hints.getOrDefault(step, 0);
+    }
+
+    public int hintsShown(Piece task) {
+        return taskHints.getOrDefault(task.name(), 0);
     }
 
     /** True if every core step is green. */

@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
@@ -10,6 +9,8 @@ import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.FullScreen;
@@ -19,10 +20,9 @@ import brokerfromscratch.lab.screen.Standing;
 import brokerfromscratch.lab.screen.WatchScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,12 +34,12 @@ import java.util.Set;
 
 /** What the screen of {@code lab watch} shows, and how results and keys change it. One thread calls all methods. */
 final class WatchState {
-    private static final Terminal SILENT = Terminal.into(new PrintStream(OutputStream.nullOutputStream()));
     private static final String MOMENT = "The moment";
     private static final String REPORT = "The report";
 
     private final LearnerContext context;
     private final CourseLab lab;
+    private final ProgressUpdate update;
     private final Path holdingFile;         // so that a new start does not celebrate old wins
     private final List<String> ofMoment = new ArrayList<>();
     private Standing standing;
@@ -56,6 +56,7 @@ final class WatchState {
     WatchState(LearnerContext context, CourseLab lab, CheckJob job) throws IOException {
         this.context = context;
         this.lab = lab;
+        this.update = new ProgressUpdate(context, lab);
         this.holdingFile = Files.createDirectories(context.repository().root().resolve("target/lab"))
             .resolve("holding-" + lab.lab() + ".txt");
         var holding = new HashSet<>(Files.exists(holdingFile) ? Files.readAllLines(holdingFile) : Set.<String>of());
@@ -83,12 +84,20 @@ final class WatchState {
         return quick.exitCode() == 0 ? isStepGreen && canGoOn() && !standing.isDone() : !isStepGreen;
     }
 
+    private Optional<TaskRoute> route() {
+        return TaskRoute.through(lab, context);
+    }
+
     private boolean canGoOn() {
-        return TaskRoute.through(lab, context).filter(TaskRoute::canGoOn).isPresent();
+        return route().filter(TaskRoute::canGoOn).isPresent();
     }
 
     private String afterTasks() {
-        return canGoOn() ? "Press n to go on." : "";
+        return (offerOfReasoning() + (canGoOn() ? "Press n to go on." : "")).strip();
+    }
+
+    private String offerOfReasoning() {
+        return solved().isEmpty() ? "" : "Press a for our answer and our reasoning.\n";
     }
 
     boolean isOver() {
@@ -122,12 +131,12 @@ final class WatchState {
         isCheckStale = true;
         if (quick != null) {
             tell(isAll ? "Tested at %s. Save a file to test again.".formatted(WatchCommand.now())
-                : "Kafka's clients are next ...");
+                : quick.exitCode() == 0 ? "Kafka's clients are next ..." : "The step's check runs anyway ...");
         }
     }
 
     void stepIsGreen(int step, LabReport soFar) {
-        ProgressUpdate.in(context.progress(), soFar, SILENT);
+        update.save(soFar);
         status = "Step %d is green. Checking ...".formatted(step);
     }
 
@@ -138,11 +147,9 @@ final class WatchState {
         var wasDone = standing.isDone();
         standing = new Standing(result.report(), lab.home(), isBeforeMoment ? standing.before() : standing.holding());
         isBeforeMoment = !result.isComplete();
-        if (result.isComplete()) {
-            ProgressUpdate.in(context.progress(), result.report(), SILENT);
-        }
-        status = !result.isComplete() ? "The moment is running ..."
-            : "Checked at %s: %s. Save a file to check again.".formatted(WatchCommand.now(), verdict());
+        update.save(result.report());
+        status = result.isComplete() ? "Checked at %s: %s. Save a file to check again.".formatted(WatchCommand.now(), verdict())
+            : result.report().isOwnMomentGreen() ? "The earlier labs' checks are running ..." : "The moment is running ...";
         if (standing.isWin() || standing.isDone() && !wasDone || isOpen(REPORT)) {
             page = null;
         }
@@ -157,7 +164,7 @@ final class WatchState {
         if (standing.report().problem() != null) {
             return "no check could run";
         } else if (standing.isDone()) {
-            return "the lab is done";
+            return context.progress().lab(lab.lab()).isFinished() ? "the lab is done" : "all is green";
         }
         return standing.step().filter(step -> !canGoOn()).map(step -> "step " + step.number() + " is open")
             .orElse(canGoOn() ? "press n to go on" : "the moment is open");
@@ -180,6 +187,7 @@ final class WatchState {
         answer = key == FullScreen.NONE ? answer : null;
         switch (key) {
             case 'h' -> hint();
+            case 'a' -> reasoning();
             case 's' -> chapter(true);
             case 'c' -> chapter(false);
             case 'r' -> report(window);
@@ -210,31 +218,54 @@ final class WatchState {
 
     /** Task by task, the step is that of the task, even if an earlier one was never checked. */
     private Optional<LabFile.Step> step() {
-        var isAtTask = showsTasks() && TaskRoute.through(lab, context).isPresent();
+        var isAtTask = showsTasks() && route().isPresent();
         return isAtTask ? Optional.of(context.step(lab.file(), null)) : standing.step();
     }
 
-    /** Shows the next hint below those that were shown before. */
+    /** Shows the next hint below those that were shown before. A task's answer comes only while its announcement is open. */
     private void hint() {
-        var step = step().orElse(null);
-        var hints = step == null ? List.<LabFile.Hint>of() : context.hints(lab, step);
-        if (hints.isEmpty()) {
-            answer = "There's no hint for this one. Press c to see if the chapter helps.";
+        var hints = route().flatMap(route -> route.help().choose(Optional.ofNullable(quick)))
+            .map(task -> Hints.ofTask(context, task)).or(() -> step().map(step -> Hints.ofStep(context, lab, step))
+                .filter(ofStep -> ofStep.task() == null || !showsTasks()))
+            .filter(found -> !found.all().isEmpty()).orElse(null);
+        if (hints == null) {
+            answer = showsTasks() ? "No task is open or failing."
+                : "There's no hint for this one. Press c to see if the chapter helps.";
             return;
         }
-        var shown = Math.min(hints.size(), context.progress().lab(lab.lab()).hintsShown(step.number()) + 1);
-        context.progress().hintsShown(lab.lab(), step.number(), shown);
+        var shown = hints.reveal(isOpen(hints.title()) ? hints.shown() + 1 : Math.min(hints.shown() + 1, hints.harmless()));
         var text = new ArrayList<String>();
         var newest = 0;
-        for (var hint : hints.subList(0, shown)) {
+        for (int i = 0; i < shown; i++) {
             newest = text.size();
-            text.add(HintCommand.heading(hint, hints.indexOf(hint) + 1));
-            text.addAll(HintCommand.paragraphs(hint));
+            text.add(hints.heading(i));
+            text.addAll(paragraphs(hints.all().get(i)));
             text.add("");
         }
-        text.add(shown < hints.size() ? "Press h for the next one."
-            : "There are no more hints. Still stuck? " + LearnerContext.type("solution", lab.lab(), step.number()));
-        page = new Page("Step %d: %s".formatted(step.number(), step.title()), text, newest);
+        text.addAll(hints.whatIsLeft("press h"));
+        page = new Page(hints.title(), text, newest);
+    }
+
+    /** Returns the text for a window of any width: each paragraph is one line, unless it was arranged by hand. */
+    private static List<String> paragraphs(LabFile.Hint hint) {
+        var isArranged = hint.level() == LabFile.Level.code || hint.text().contains("\n ");
+        var text = isArranged ? hint.text() : hint.text().replaceAll("(?<=.)\n(?=.)", " ");
+        return Paragraph.asWritten("  ", text).lines().toList();
+    }
+
+    /** Shows what the chapter has folded away below each task that has passed. */
+    private void reasoning() {
+        var text = new ArrayList<String>();
+        for (var task : solved()) {
+            text.addAll(List.of(Verdict.titleOf(task), "", Paragraph.asWritten("  ", TaskHelp.answerTo(task)), ""));
+            text.addAll(Chapter.foldOf(context.course().ownBrokerLab(task.lab()), task, "answer"));
+            text.add("");
+        }
+        page = text.isEmpty() ? page : new Page("Our answer, and why", text, 0);
+    }
+
+    private List<Piece> solved() {
+        return quick == null ? List.of() : TaskHelp.solvedIn(quick, context.course().ownBroker().read());
     }
 
     /** Opens the chapter at the step, or where the reading for that step begins. After the last one, that is the moment. */
@@ -252,7 +283,8 @@ final class WatchState {
             lines.addAll(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
             lines.addAll(differences);
         }
-        page = new Page(REPORT + ". To copy from it: " + LearnerContext.type("check", lab.lab()), lines, 0);
+        var command = route().isPresent() ? LearnerContext.type("check") : LearnerContext.type("check", lab.lab());
+        page = new Page(REPORT + ". To copy from it: " + command, lines, 0);
     }
 
     /** {@code lab moment} cannot start a program in another language, but the report has its moment. */
@@ -269,12 +301,12 @@ final class WatchState {
     }
 
     private void next() {
-        var route = TaskRoute.through(lab, context).filter(any -> !context.progress().lab(lab.lab()).isFinished());
-        if (route.isPresent()) {
+        var advice = route().flatMap(TaskRoute::advice);
+        if (advice.isPresent()) {
             isOver = canGoOn();
             nextLab = isOver ? lab.lab() : null;
-            answer = quick == null || quick.exitCode() == 0 ? "The lab's checks have to pass first."
-                : "Not yet. To take our answer instead: " + LearnerContext.type("start --ours");
+            answer = quick != null && quick.exitCode() != 0 ? "Not yet. To take our answer instead: "
+                + LearnerContext.type("start --ours") : standing.isDone() ? advice.get() : "The lab's checks have to pass first.";
             return;
         }
         var isFinished = context.progress().lab(lab.lab()).isFinished();
@@ -285,8 +317,13 @@ final class WatchState {
     }
 
     private String afterwards() {
-        return !standing.isDone() ? "" : context.course().next(lab.lab(), context.progress())
-            .map(next -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(next).folder()))
-            .orElseGet(() -> TaskRoute.nextStep(context).inOneLine());
+        if (!standing.isDone()) {
+            return "";
+        }
+        var next = route().isPresent() ? Optional.of("your next task").filter(any -> canGoOn())
+            : context.course().next(lab.lab(), context.progress()).map(number -> "lab " + context.lab(number).folder());
+        return offerOfReasoning() + next.map("Press c for the end of the chapter, and n for %s."::formatted)
+            .orElseGet(() -> TaskRoute.nextStep(context).inOneLine())
+            + (context.progress().lab(lab.lab()).isFinished() ? "" : "\n" + TaskRoute.NOT_DONE_YET);
     }
 }
