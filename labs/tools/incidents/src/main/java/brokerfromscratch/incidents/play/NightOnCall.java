@@ -5,6 +5,7 @@ import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
@@ -72,7 +73,7 @@ final class NightOnCall implements Shift {
         night = night.with(repair);
         night.save(context.repository());
         if (night.isComplete()) {
-            context.progress().finalePassed(Night.COMMAND);
+            new Milestones(context.progress()).finalePassed(Night.COMMAND);
             terminal.say("");
             morning(terminal);
         } else {

@@ -80,11 +80,11 @@ class NightOnCallTest {
         var night = begin(5);
         repairNext(night);
         repairNext(night);
-        assertThat(context.progress().isFinalePassed(night.route())).isFalse();
+        assertThat(night.route().isFinalePassed(context.progress())).isFalse();
 
         repairNext(night);
 
-        assertThat(context.progress().isFinalePassed(night.route())).isTrue();
+        assertThat(night.route().isFinalePassed(context.progress())).isTrue();
         assertThat(printed.toString().replaceAll("\\s+", " ")).containsSubsequence("labs 15, 17, 26, 27 and 28 did not take part",
             "the end of the operations route", "the other incidents");
     }

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.learner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
@@ -103,7 +104,7 @@ final class DetourWalk {
             } else if (said.startsWith("lab: ") || said.contains("can't be found") || said.contains("still doesn't compile")) {
                 lab(ADVICE.matcher(said).results().reduce((first, last) -> last).orElseThrow().group(1));
             } else if (said.contains("Now let Kafka's own clients")) {
-                here.context().progress().passedAgain(here.context().course().ownBrokerLab(from.lab()).file());
+                new Milestones(here.context().progress()).passedAgain(here.context().course().ownBrokerLab(from.lab()).file());
             }
         }
         assertThat(story.substring(story.lastIndexOf("$ "))).as("%s", story).doesNotContain("still doesn't compile");

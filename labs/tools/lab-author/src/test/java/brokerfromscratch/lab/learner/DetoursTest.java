@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.tasks.Passed;
@@ -97,7 +98,7 @@ class DetoursTest {
                 assertThat(computer.lab("start --ours")).doesNotContain("replaced", "compile");
             }
             typed.addAll(Challenges.solve(computer, lab));
-            computer.context().progress().passedAgain(file);
+            new Milestones(computer.context().progress()).passedAgain(file);
         }
         assertThat(String.join("", computer.project().files().values())).contains(typed);
 

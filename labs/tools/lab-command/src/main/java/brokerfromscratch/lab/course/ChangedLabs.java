@@ -79,7 +79,7 @@ public final class ChangedLabs {
         if (report.problem() != null) {
             return Optional.of("It cannot be checked, so it is not used");
         }
-        progress.checked(report);
+        new Milestones(progress).checked(report);
         return wereGreen.stream().filter(step -> !report.isGreen(step)).findFirst().map("Step %d is no longer green"::formatted);
     }
 }

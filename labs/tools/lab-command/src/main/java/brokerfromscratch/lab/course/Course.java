@@ -189,7 +189,7 @@ public final class Course {
         var route = route(progress).map(Route::labs).orElse(List.of());
         var onRoute = firstOpen(own.contains(done) ? own.subList(own.indexOf(done), own.size()) : List.of(), done, progress)
             .or(() -> firstOpen(route, done, progress));
-        var isFinaleLeft = route(progress).filter(chosen -> chosen.isFinished(progress) && !progress.isFinalePassed(chosen))
+        var isFinaleLeft = route(progress).filter(chosen -> chosen.isFinished(progress) && !chosen.isFinalePassed(progress))
             .isPresent();
         var isOfRoute = route.contains(done) || route(progress).filter(chosen -> chosen.laterLabs().contains(done)).isPresent();
         return isOfRoute || isFinaleLeft ? onRoute : onRoute.or(() -> firstOpen(numbers(labs()), done, progress));

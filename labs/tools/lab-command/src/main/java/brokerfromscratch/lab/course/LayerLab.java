@@ -182,7 +182,7 @@ public final class LayerLab extends CourseLab {
     @Override
     public int afterMoment(LabReport report, LearnerContext context) {
         if (context.progress().lab(lab()).isCoreGreen(report.lab())) {
-            context.progress().momentChecked(report.lab(), report.isMomentGreen());
+            new Milestones(context.progress()).momentChecked(report.lab(), report.isMomentGreen());
         }
         context.terminal().say("");
         context.terminal().say("%s", report.isMomentGreen() ? new NextStep(context).inOneLine()

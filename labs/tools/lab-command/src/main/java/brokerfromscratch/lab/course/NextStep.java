@@ -78,7 +78,7 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
 
     private Optional<String> endOfRoute() {
         return context.course().route(context.progress()).filter(route -> route.isFinished(context.progress()))
-            .map(route -> context.progress().isFinalePassed(route) ? afterFinale(route)
+            .map(route -> route.isFinalePassed(context.progress()) ? afterFinale(route)
                 : " That completes %s. Now its finale: %s".formatted(route.title(), LearnerContext.type(route.end())));
     }
 

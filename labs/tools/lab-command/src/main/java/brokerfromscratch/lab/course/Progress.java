@@ -2,8 +2,6 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.check.Fingerprint;
-import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Given;
@@ -35,13 +33,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The learner's progress: the file {@code .lab/progress.json} in the repository, which Git ignores. It is read before each use,
  * and each change is written immediately, so that two commands can run at the same time. A file that cannot be read is renamed,
- * and the progress is empty.
+ * and the progress is empty. This class only stores; {@link Milestones} decides what is finished.
  */
 public final class Progress {
     private static final ObjectMapper MAPPER = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT)
@@ -139,19 +135,8 @@ public final class Progress {
         });
     }
 
-    /** Saves that a command has succeeded, for each route that has only this finale left. */
-    public void finalePassed(String command) {
-        finalePassed(command, route -> true);
-    }
-
-    /** The same, but only for the routes whose labs have taken part. */
-    public void finalePassed(String command, Predicate<Route> tookPart) {
-        Course.of(repository).routes().stream().filter(route -> route.end().equals(command) && route.isFinished(this))
-            .filter(tookPart).forEach(route -> change(place -> place.finales.add(route.name())));
-    }
-
-    public boolean isFinalePassed(Route route) {
-        return route.asTaken(this).isFinished(this) && hasSavedFinale(route.name());
+    void saveFinale(String route) {
+        change(place -> place.finales.add(route));
     }
 
     boolean hasSavedFinale(String route) {
@@ -225,78 +210,14 @@ public final class Progress {
         });
     }
 
-    /**
-     * Saves the results of checks. A step that was not checked does not change. If there is no current lab, this one becomes it.
-     *
-     * @param greenByStep true if all requirements of the step passed
-     * @return true if this has finished the lab for the first time
-     */
-    public boolean checked(LabFile lab, Map<Integer, Boolean> greenByStep) {
-        return checked(lab, greenByStep, Fingerprint.UNKNOWN);
-    }
-
-    /** The same for the steps that a report has decided. It also saves which sources they were checked with. */
-    public boolean checked(LabReport report) {
-        var decided = report.lab().steps().stream().map(LabFile.Step::number)
-            .filter(step -> report.judge().isDecided(report.ofStep(step)));
-        var greenByStep = decided.collect(Collectors.toMap(step -> step, step -> report.isGreen(step)));
-        return checked(report.lab(), greenByStep, report.sources());
-    }
-
-    private boolean checked(LabFile lab, Map<Integer, Boolean> greenByStep, String sources) {
-        stayOnRoute(lab.lab());
-        return changeAndTest(lab, progress -> greenByStep.forEach((step, green) -> {
-            progress.checked.put(step, sources);
-            if (progress.green.remove(step) && !green) {
-                progress.wereGreen.add(step);
-            }
-            if (green) {
-                progress.green.add(step);
-            }
-        }));
-    }
-
-    /**
-     * Makes the default route the chosen one, before a check beside it could end it. The exception is a learner who may be
-     * following the book: they have started this lab, and have not gone from one lab of the route to another.
-     */
-    private void stayOnRoute(String checked) {
-        Course.of(repository).route(this).filter(route -> route().isEmpty() && !route.labs().contains(checked))
-            .filter(route -> !lab(checked).isStarted() || route.labs().stream().filter(lab -> lab(lab).hasResults()).count() > 1)
-            .ifPresent(route -> routeChosen(route.name()));
-    }
-
-    /** Saves that all checks of a lab have passed as part of a later lab, which stays the current one. */
-    public void passedAgain(LabFile lab) {
-        checked(lab, lab.steps().stream().collect(Collectors.toMap(LabFile.Step::number, step -> true)));
-        momentChecked(lab, true);
-    }
-
-    /** Saves the result of the moment. Returns true if this has finished the lab for the first time. */
-    public boolean momentChecked(LabFile lab, boolean green) {
-        return momentChecked(lab, green, false);
-    }
-
-    /** @param isRepeatDue see {@link LabProgress#repeatDue} */
-    public boolean momentChecked(LabFile lab, boolean green, boolean isRepeatDue) {
-        return changeAndTest(lab, progress -> {
-            progress.moment = green;
-            progress.repeatDue = isRepeatDue ? true : null;
-        });
-    }
-
-    private boolean changeAndTest(LabFile lab, Consumer<LabProgress> change) {
-        var before = lab(lab.lab()).isFinished();
+    /** Saves a change to a lab that was checked. If there is no current lab, this one becomes it. */
+    void changeChecked(String lab, Consumer<LabProgress> change) {
         change(place -> {
-            place.current = place.current == null ? lab.lab() : place.current;
-            var progress = place.labs.computeIfAbsent(lab.lab(), this::none);
+            place.current = place.current == null ? lab : place.current;
+            var progress = place.labs.computeIfAbsent(lab, this::none);
             progress.started = progress.started == null ? now() : progress.started;
             change.accept(progress);
-            if (progress.finished == null && progress.moment && progress.isCoreGreen(lab)) {
-                progress.finished = now();
-            }
         });
-        return !before && lab(lab.lab()).isFinished();
     }
 
     /** Forgets which steps are green, after the learner's files were reset. */
@@ -411,7 +332,7 @@ public final class Progress {
         return new Saved();
     }
 
-    private static String now() {
+    static String now() {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

@@ -58,6 +58,10 @@ public record Route(String name, String title, List<String> labs, Map<String, St
         return labs.stream().flatMap(lab -> Stream.of(chapters.get(lab), lab)).filter(Objects::nonNull).toList();
     }
 
+    public boolean isFinalePassed(Progress progress) {
+        return asTaken(progress).isFinished(progress) && progress.hasSavedFinale(name);
+    }
+
     /** Returns the labs that it offers after its end. They don't count towards finishing it. */
     public List<String> laterLabs() {
         return then.stream().flatMap(offer -> offer.lab().stream()).toList();

@@ -33,7 +33,7 @@ public record RouteEnd(LearnerContext context, Route route) {
     public boolean isDone(Offer offer) {
         var progress = context.progress();
         return offer.lab().filter(lab -> progress.lab(lab).isFinished()).isPresent() || context.course().routes().stream()
-            .anyMatch(other -> offerOf(other).command().equals(offer.command()) && progress.isFinalePassed(other));
+            .anyMatch(other -> offerOf(other).command().equals(offer.command()) && other.isFinalePassed(progress));
     }
 
     private List<Offer> openOffers() {
@@ -51,18 +51,18 @@ public record RouteEnd(LearnerContext context, Route route) {
         return new Offer("--route " + other.name(), other.title());
     }
 
-    /** Returns the last lines of a finale that has passed. Call {@link Progress#finalePassed} first. */
+    /** Returns the last lines of a finale that has passed. Call {@link Milestones#finalePassed} first. */
     public List<String> advice() {
         var progress = context.progress();
         var chosen = context.course().route(progress);
         var lines = new ArrayList<String>();
-        if (progress.isFinalePassed(route)) {
+        if (route.isFinalePassed(progress)) {
             lines.add("This is the end of %s.".formatted(route.title()));
         } else if (chosen.filter(route::equals).isPresent()) {
             lines.add(Paragraph.indented("", "This run doesn't complete %s, because you haven't finished %s."
                 .formatted(route.title(), Course.inWords(route.open(progress)))));
         }
-        if (progress.isFinalePassed(chosen.orElse(route))) {
+        if (chosen.orElse(route).isFinalePassed(progress)) {
             lines.add("If you want more:");
             new RouteEnd(context, chosen.orElse(route)).allOffers().forEach(offer ->
                 lines.add("  %-38s%s".formatted(LearnerContext.type(offer.command()), offer.purpose())));

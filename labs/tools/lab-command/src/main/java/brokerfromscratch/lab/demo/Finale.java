@@ -10,6 +10,7 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.course.ChangedLabs;
 import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.RouteEnd;
 import java.io.IOException;
@@ -122,7 +123,8 @@ public final class Finale {
         tell(ending.passed());
         new PassedFinale(LocalDate.now(ZoneOffset.UTC).toString(), recorded.sources(), ending.summary(), story)
             .write(context.repository());
-        context.progress().finalePassed(ending.route().end(), route -> route.equals(ending.route()) || ending.isComplete(route));
+        new Milestones(context.progress())
+            .finalePassed(ending.route().end(), route -> route.equals(ending.route()) || ending.isComplete(route));
         context.terminal().say("");
         new RouteEnd(context, ending.route()).advice().forEach(context.terminal()::say);
     }

@@ -59,7 +59,8 @@ public final class CourseOverview {
             isForApplications ? "applications with Kafka's own libraries" : "a broker for Kafka's own clients");
         var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
         var pace = context.pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
-        terminal.say(isFromScratch ? pace.orElse("You write all of it, either line by line from the book or with your own design.")
+        terminal.say(isFromScratch
+            ? pace.orElse("You write all of it, either line by line from the book or with your own design.")
             : "You can start anywhere: our code fills in for any lab you skip.");
         terminal.say("");
         context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),
@@ -89,7 +90,7 @@ public final class CourseOverview {
         route.labs().stream().map(context.course()::lab).filter(CourseLab::exists)
             .filter(lab -> !needsRoom || !state(lab, context).equals("done"))
             .forEach(lab -> show(lab, here.filter(lab.lab()::equals).isPresent(), route, context));
-        var isPassed = progress.isFinalePassed(route);
+        var isPassed = route.isFinalePassed(progress);
         context.terminal().say("%s %-21s %s%s", route.isFinished(progress) && !isPassed ? "->" : "  ", "the finale",
             isPassed ? "done; to repeat it: " : begun(route, context), LearnerContext.type(route.end()));
         showOffers(new RouteEnd(context, route), isPassed && route.isFromScratch(), context);

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
@@ -32,7 +33,7 @@ final class ProgressUpdate {
     }
 
     static void examinationPassed(LearnerContext context) {
-        context.progress().finalePassed(ExamRun.COMMAND);
+        new Milestones(context.progress()).finalePassed(ExamRun.COMMAND);
         context.course().route(context.progress()).filter(Route::isFromScratch).ifPresent(route -> {
             context.terminal().say("");
             new RouteEnd(context, route).advice().forEach(context.terminal()::say);
@@ -41,7 +42,7 @@ final class ProgressUpdate {
 
     /** A lab whose checks have all passed is done, even if they ran as part of a later one. */
     void earlierLabPassed(String earlier) {
-        progress.passedAgain(context.lab(earlier).file());
+        new Milestones(progress).passedAgain(context.lab(earlier).file());
     }
 
     /** Saves what a complete or a running job has decided. If the code does not compile, nothing changes. */
@@ -49,7 +50,7 @@ final class ProgressUpdate {
         if (report.problem() != null) {
             return;
         }
-        progress.checked(report);
+        new Milestones(progress).checked(report);
         var earlierLabs = report.ofMoment().stream().filter(CheckResult::isOfEarlierLab)
             .collect(Collectors.groupingBy(CheckResult::earlierLab));
         earlierLabs.values().removeIf(checks -> !checks.stream().allMatch(CheckResult::passed));
@@ -69,9 +70,10 @@ final class ProgressUpdate {
     private void saveMoment(LabReport report) {
         var saved = progress.lab(lab.lab());
         if (report.judge().isDecided(report.ofMoment())) {
-            progress.momentChecked(lab.file(), report.isMomentGreen(), report.isOwnMomentGreen() && !report.isMomentGreen());
+            new Milestones(progress).momentChecked(lab.file(), report.isMomentGreen(),
+                report.isOwnMomentGreen() && !report.isMomentGreen());
         } else if (report.isOwnMomentGreen() && !saved.isMomentGreen() && !saved.isRepeatDue()) {
-            progress.momentChecked(lab.file(), saved.isFinished(), true);
+            new Milestones(progress).momentChecked(lab.file(), saved.isFinished(), true);
         }
     }
 
@@ -81,7 +83,7 @@ final class ProgressUpdate {
             if (!progress.lab(each.lab()).isGreenAlone(each.file())) {
                 return;
             }
-            progress.momentChecked(each.file(), true, true);
+            new Milestones(progress).momentChecked(each.file(), true, true);
         }
     }
 

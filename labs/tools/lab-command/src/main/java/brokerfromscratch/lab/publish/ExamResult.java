@@ -4,6 +4,7 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.publish.ScriptRecorder.Picture;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
     static ExamResult of(CheckJob job, Path home, LearnerContext context) throws IOException, InterruptedException {
         var exitCode = new ExamRun(job, null, null).run(context.repository(), home, context.terminal());
         if (exitCode == 0) {
-            context.progress().finalePassed(ExamRun.COMMAND);
+            new Milestones(context.progress()).finalePassed(ExamRun.COMMAND);
         }
         return read(exitCode, home.resolve("target/lab/exam"));
     }

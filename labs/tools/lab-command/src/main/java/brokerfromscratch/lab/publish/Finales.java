@@ -37,7 +37,7 @@ final class Finales {
         if (route.filter(Route::isFromScratch).isPresent()) {
             return Optional.empty();                // publishing runs the examination itself
         }
-        var isDue = route.filter(own -> own.isFinished(context.progress()) && !context.progress().isFinalePassed(own));
+        var isDue = route.filter(own -> own.isFinished(context.progress()) && !own.isFinalePassed(context.progress()));
         var isShown = endsWithNight() ? night.isPresent() : demo.isPresent();
         return isShown ? isDue.map(Route::end) : Optional.of(route.orElse(context.course().routes().get(0)).end());
     }
@@ -58,7 +58,7 @@ final class Finales {
     private String place(Route own) {
         var open = own.open(context.progress());
         var end = own.isFromScratch() ? "exam" : "finale";
-        if (context.progress().isFinalePassed(own)) {
+        if (own.isFinalePassed(context.progress())) {
             return "I have finished %s: %s, and its %s.".formatted(own.title(), Course.inWords(own.labs()), end);
         }
         return open.isEmpty() ? "I have done all the labs on %s, and its %s comes next.".formatted(own.title(), end)
@@ -96,7 +96,7 @@ final class Finales {
 
     private void write(PassedFinale finale, Markdown page, Map<String, String> sources) {
         var ended = context.course().routes().stream().filter(each -> !each.end().equals(Night.COMMAND) && !each.isFromScratch())
-            .filter(context.progress()::isFinalePassed).map(Route::title).collect(Collectors.joining(" and of "));
+            .filter(each -> each.isFinalePassed(context.progress())).map(Route::title).collect(Collectors.joining(" and of "));
         page.paragraph("## The finale%s", ended.isEmpty() ? ", tried before the end of its route" : " of " + ended);
         finale.summary().forEach(summary -> page.paragraph("%s", mine(summary)));
         var changed = finale.sources().keySet().stream().filter(lab -> !finale.sources().get(lab).equals(sources.get(lab)));

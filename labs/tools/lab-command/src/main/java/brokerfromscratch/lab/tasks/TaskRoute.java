@@ -69,7 +69,7 @@ public final class TaskRoute {
         var current = context.progress().current();
         var isElsewhere = current.map(lab -> lab.matches("3[1-8]") && record.pace() == Pace.TASKS && record.step() != null
             && !lab.equals(String.valueOf(record.step().lab()))).orElse(true);
-        if (isElsewhere && ProjectRecord.in(shared.sources()).isPresent()) {
+        if (isElsewhere && (record.step() != null || ProjectRecord.in(shared.sources()).isPresent())) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }
     }
@@ -158,7 +158,8 @@ public final class TaskRoute {
     }
 
     private Optional<String> beforeExam() {
-        var isExamPassed = context.course().routes().stream().filter(Route::isFromScratch).anyMatch(progress::isFinalePassed);
+        var isExamPassed = context.course().routes().stream().filter(Route::isFromScratch)
+            .anyMatch(each -> each.isFinalePassed(progress));
         var isDue = progress.lab(lab().lab()).isRepeatDue() || context.course().afterRoute(progress).isPresent();
         return isExamPassed || !isDue ? Optional.empty() : Optional.of("Now check all eight labs together: %s. Then the exam: %s"
             .formatted(LearnerContext.type("check", lab().lab()), LearnerContext.type(ExamRun.COMMAND)));

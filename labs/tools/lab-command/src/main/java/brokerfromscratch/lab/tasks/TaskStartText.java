@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param before the project as it was. All line numbers of replaced code refer to it
  */
-record TaskStartText(LearnerContext context, Passed before, Stop target, Predicate<Piece> isCurrent) {
+public record TaskStartText(LearnerContext context, Passed before, Stop target, Predicate<Piece> isCurrent) {
     private static final int SHOWN_CHARACTERS = 90;
 
     String refusal(Move move, String command) {
@@ -68,7 +68,8 @@ record TaskStartText(LearnerContext context, Passed before, Stop target, Predica
         sayIfOutdated(context);
     }
 
-    static void sayIfOutdated(LearnerContext context) {
+    /** Names the command that refreshes the code which an earlier release gave, if the project has any. */
+    public static void sayIfOutdated(LearnerContext context) {
         var project = context.course().ownBroker().read();
         if (!project.outdated().isEmpty()) {
             context.terminal().say("%s", Paragraph.indented("", ("This release has changed our code in %s. You can go on with "

@@ -8,6 +8,7 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.SmallLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.publish.Portfolio;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +49,7 @@ class PublishTest {
         small.write("clone/" + SmallClass.SOURCES.replace("main", "test") + "SkippedCheck.java",
             SmallClass.check("SkippedCheck", 1, 1)
                 .replace("Expect.", "org.junit.jupiter.api.Assumptions.abort(\"not here\"); Expect."));
-        context.progress().checked(small.lab().file(), Map.of(1, true, 2, true));
+        new Milestones(context.progress()).checked(small.lab().file(), Map.of(1, true, 2, true));
         context.progress().solutionShown("02", 1);
 
         assertThat(publish()).contains("| Step 1: One | 1 of 2 passed, 1 not judged | I have seen the course's solution |",

@@ -87,8 +87,8 @@ class ProgressTest {
     @Test
     @DisplayName("takes a step back that is red again, and leaves a step alone that was not checked")
     void steps() {
-        progress.checked(LAB, Map.of(1, true, 2, true));
-        progress.checked(LAB, Map.of(2, false));
+        new Milestones(progress).checked(LAB, Map.of(1, true, 2, true));
+        new Milestones(progress).checked(LAB, Map.of(2, false));
 
         assertThat(progress.lab("02").isGreen(1)).isTrue();
         assertThat(progress.lab("02").isGreen(2)).isFalse();
@@ -97,27 +97,27 @@ class ProgressTest {
     @Test
     @DisplayName("says once that a lab is finished: when all core steps and the moment are green")
     void finished() {
-        assertThat(progress.momentChecked(LAB, true)).isFalse();
-        assertThat(progress.checked(LAB, Map.of(1, true))).isFalse();
-        assertThat(progress.checked(LAB, Map.of(2, true))).isTrue();
+        assertThat(new Milestones(progress).momentChecked(LAB, true)).isFalse();
+        assertThat(new Milestones(progress).checked(LAB, Map.of(1, true))).isFalse();
+        assertThat(new Milestones(progress).checked(LAB, Map.of(2, true))).isTrue();
 
-        assertThat(progress.checked(LAB, Map.of(2, true))).isFalse();
-        assertThat(progress.checked(LAB, Map.of(2, false))).isFalse();
+        assertThat(new Milestones(progress).checked(LAB, Map.of(2, true))).isFalse();
+        assertThat(new Milestones(progress).checked(LAB, Map.of(2, false))).isFalse();
         assertThat(progress.lab("02").isFinished()).isTrue();
     }
 
     @Test
     @DisplayName("does not call a lab finished as long as its moment is open")
     void momentOpen() {
-        assertThat(progress.checked(LAB, Map.of(1, true, 2, true, 3, true))).isFalse();
-        assertThat(progress.momentChecked(LAB, false)).isFalse();
+        assertThat(new Milestones(progress).checked(LAB, Map.of(1, true, 2, true, 3, true))).isFalse();
+        assertThat(new Milestones(progress).momentChecked(LAB, false)).isFalse();
         assertThat(progress.lab("02").isFinished()).isFalse();
     }
 
     @Test
     @DisplayName("takes a lab that was checked for the current one if none was open")
     void checkedWithoutStart() {
-        progress.checked(LAB, Map.of(1, false));
+        new Milestones(progress).checked(LAB, Map.of(1, false));
         assertThat(progress.current()).hasValue("02");
     }
 

@@ -58,7 +58,7 @@ class FinaleTest {
             "dead-letter topic once", "exact average", "Gateway ", "WordCountTopology 1", "HourlyAverages 1", "Framing ",
             "This is the end of the short route", "0 acknowledged lines lost")
             .contains("all three are in sync (lab 13)", "SilentContainers ").doesNotContain("stood in", "no call", "handleError");
-        assertThat(Course.of(learners).routes().subList(0, 2)).allMatch(Progress.of(learners)::isFinalePassed);
+        assertThat(Course.of(learners).routes().subList(0, 2)).allMatch(each -> each.isFinalePassed(Progress.of(learners)));
         assertThat(PassedFinale.read(learners).orElseThrow().sources()).containsOnlyKeys(LABS);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.Paragraph;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class HintTest {
     @DisplayName("is for the first open step of the current lab if nothing is named")
     void current() throws Exception {
         course.progress().started("02");
-        course.progress().checked(course.lab().file(), Map.of(1, true));
+        new Milestones(course.progress()).checked(course.lab().file(), Map.of(1, true));
         assertThat(hint()).contains("step 2: Read", "Walk.");
     }
 

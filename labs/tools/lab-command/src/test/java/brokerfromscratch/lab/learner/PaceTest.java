@@ -8,6 +8,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
@@ -89,7 +90,7 @@ class PaceTest {
                 start();                            // at the end of a lab, this changes nothing
             }
             assertThat(course.ownBroker().record().step()).isEqualTo(new Stop(numberOf(lab), lab.file().steps().size()));
-            course.progress().passedAgain(lab.file());
+            new Milestones(course.progress()).passedAgain(lab.file());
             start();
         }
 
@@ -136,7 +137,7 @@ class PaceTest {
     @DisplayName("takes a learner who has typed some labs on from where their project is, and can be left again")
     void changeOfPace() throws Exception {
         start("33", "3", "--ours");
-        course.progress().checked(labs.get(2).file(), Map.of(2, true));
+        new Milestones(course.progress()).checked(labs.get(2).file(), Map.of(2, true));
 
         assertThat(start("--tasks")).contains("Lab 33, step 3", "write   Sequences.originalOf");
         assertThat(start("31")).contains("nothing has changed");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.RouteEnd;
 import java.io.IOException;
@@ -51,12 +52,12 @@ class RouteTest {
     @Test
     @DisplayName("ends when its own finale has passed after its last lab")
     void finale() {
-        learner.progress().finalePassed("demo --mine --brokers 3");
+        new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         finish("02", "06", "07", "13", "17", "20");
-        learner.progress().finalePassed("incident night");
+        new Milestones(learner.progress()).finalePassed("incident night");
         assertThat(learner.firstScreen()).contains("-> the finale");
 
-        learner.progress().finalePassed("demo --mine --brokers 3");
+        new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         assertThat(learner.firstScreen()).contains("done; to repeat it", "lab hand-in --publish ../my-broker")
             .doesNotContain("->", "Now its finale");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
@@ -108,7 +109,7 @@ class RouteTest {
     void stepBeside() {
         finish("02");
         learner.progress().started("03");
-        learner.progress().checked(course.lab("03").file(), Map.of(1, true));
+        new Milestones(learner.progress()).checked(course.lab("03").file(), Map.of(1, true));
         assertThat(course.route(learner.progress())).isPresent();
 
         finish("03");
@@ -147,7 +148,7 @@ class RouteTest {
         new Night(7, 1, List.of()).save(learner.repository());
         assertThat(learner.firstScreen()).contains("-> the finale", "0 of 3 repaired; to continue", "lab incident night");
 
-        learner.progress().finalePassed("incident night");
+        new Milestones(learner.progress()).finalePassed("incident night");
 
         assertThat(learner.firstScreen()).contains("done; to repeat it", "Try the other incidents").doesNotContain("->");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
@@ -171,11 +172,11 @@ class RouteTest {
         assertThat(learner.firstScreen()).contains("lab start 10");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24);
         finish("07", "10", "12", "20", "23", "40");
-        learner.progress().finalePassed("demo --mine --brokers 3");
+        new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         assertThat(learner.firstScreen()).contains("-> 41");
 
         finish("41");
-        learner.progress().finalePassed("demo --mine --brokers 3");
+        new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
 
         assertThat(learner.firstScreen()).contains("done; to repeat it", "book take-it-to-work", "book streams-in-production");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
@@ -188,7 +189,7 @@ class RouteTest {
         assertThat(learner.firstScreen()).contains("6 of 6", "20 idempotence", "done; to repeat it", "lab start 41")
             .doesNotContain("->");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
-        assertThat(learner.progress().isFinalePassed(course.routes().get(1))).isTrue();
+        assertThat(course.routes().get(1).isFinalePassed(learner.progress())).isTrue();
 
         finish("41");
 
@@ -221,7 +222,7 @@ class RouteTest {
     @DisplayName("is not ended by a finale while a lab is open; that finale names the same next step as the first screen")
     void finaleTooEarly() {
         finish("02", "06", "07", "17", "20");
-        learner.progress().finalePassed("demo --mine --brokers 3");
+        new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
 
         var advice = new RouteEnd(context, course.routes().get(0)).advice();
@@ -254,7 +255,7 @@ class RouteTest {
     @DisplayName("from scratch offers nothing after its exam that is done already, and nothing twice")
     void doneBeforeTheExam() throws IOException {
         finish("12", "02", "06", "07", "13", "17", "20");
-        learner.progress().finalePassed("demo --mine --brokers 3");
+        new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         passTheExam();
         var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
 
@@ -279,7 +280,7 @@ class RouteTest {
                 Files.readString(root.resolve("labs/02-segments/lab.yaml")).replace("\"02\"", '"' + lab.lab() + '"'));
             finish(lab.lab());
         }
-        learner.progress().finalePassed("check 38 --exam");
+        new Milestones(learner.progress()).finalePassed("check 38 --exam");
     }
 
     /** Returns the marked line of the first screen, which must fit into a terminal. */

@@ -5,6 +5,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.tasks.TaskRoute;
@@ -136,8 +137,8 @@ final class SmallCourse {
 
     void finish(String lab) {
         var file = desk("", System.out).course().lab(lab).file();
-        progress().checked(file, file.steps().stream().collect(Collectors.toMap(step -> step.number(), step -> true)));
-        progress().momentChecked(file, true);
+        new Milestones(progress()).checked(file, file.steps().stream().collect(Collectors.toMap(step -> step.number(), step -> true)));
+        new Milestones(progress()).momentChecked(file, true);
     }
 
     /** What {@code lab} alone prints. */

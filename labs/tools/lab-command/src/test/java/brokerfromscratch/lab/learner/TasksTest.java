@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.Stop;
@@ -71,8 +72,8 @@ class TasksTest {
     void wasGreen() throws Exception {
         answer("return Errors.NONE; // mine");
         new Passed(lab.shared().read(), course.progress()).noteGreen(new Stop(31, 3)::equals);
-        course.progress().checked(lab.file(), Map.of(3, true));
-        course.progress().checked(lab.file(), Map.of(3, false));
+        new Milestones(course.progress()).checked(lab.file(), Map.of(3, true));
+        new Milestones(course.progress()).checked(lab.file(), Map.of(3, false));
         assertThat(start("32 1 --tasks --ours")).contains("yours   Topics.validate");
 
         start("32 1 --ours");

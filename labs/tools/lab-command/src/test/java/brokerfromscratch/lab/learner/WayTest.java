@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.course.Milestones;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ class WayTest {
     @DisplayName("shows each part, the place and the steps that are done")
     void list() throws Exception {
         course.progress().started("02");
-        course.progress().checked(course.lab().file(), Map.of(1, true));
+        new Milestones(course.progress()).checked(course.lab().file(), Map.of(1, true));
 
         assertThat(course.overview()).contains("VII. Production",
             "-> 02 segments           30 min   1 of 3 steps", "a file that only grows",
@@ -82,10 +83,10 @@ class WayTest {
     @DisplayName("leads from the last core step to the moment, and from the moment to the end")
     void next() throws Exception {
         course.progress().started("02");
-        course.progress().checked(course.lab().file(), Map.of(1, true, 2, true));
+        new Milestones(course.progress()).checked(course.lab().file(), Map.of(1, true, 2, true));
         assertThat(course.overview()).contains("Now run its moment:", "lab moment 02");
 
-        course.progress().momentChecked(course.lab().file(), true);
+        new Milestones(course.progress()).momentChecked(course.lab().file(), true);
         assertThat(course.overview()).contains("02 segments           30 min   done", "It is done.");
     }
 
@@ -93,13 +94,13 @@ class WayTest {
     @DisplayName("shows what has become red in a lab that is done, until it is green again")
     void redAgain() {
         course.finish();
-        course.progress().checked(course.lab().file(), Map.of(2, false, 3, false));
+        new Milestones(course.progress()).checked(course.lab().file(), Map.of(2, false, 3, false));
         assertThat(course.overview()).contains("min   done, but step 2 is red now", "lab check 02");
 
         course.finish();
         assertThat(course.overview()).contains("min   done\n").doesNotContain("red now");
 
-        course.progress().momentChecked(course.lab().file(), false);
+        new Milestones(course.progress()).momentChecked(course.lab().file(), false);
         assertThat(course.overview()).contains("min   done, but the moment is red now");
     }
 
@@ -139,7 +140,7 @@ class WayTest {
     @Test
     @DisplayName("start goes on at the first step that is not green, also where its line is written already")
     void goOn() throws Exception {
-        course.progress().checked(course.lab().file(), Map.of(1, true));
+        new Milestones(course.progress()).checked(course.lab().file(), Map.of(1, true));
         course.replace("throw todo(\"Lab 02, step 2: walk\");", "return 7;");
 
         assertThat(course.say(new StartCommand())).contains("Step 2 of 3: Read", "Segment.java, read")
@@ -206,7 +207,7 @@ class WayTest {
         course.replace("throw todo(\"Lab 02, step 2: walk\");", "return 7;");
         assertThat(course.say(new WhichCommand())).contains("02-segments: not green: step 1, 2, 3\n  changed: Segment.java");
 
-        course.progress().checked(course.lab().file(), Map.of(2, true));
+        new Milestones(course.progress()).checked(course.lab().file(), Map.of(2, true));
         assertThat(course.say(new WhichCommand())).startsWith("Yours in 02-segments: Segment.read\nEverything else is the finished code.");
 
         course.replace("return 7;", "return seven;");
