@@ -19,6 +19,7 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.slips.Occasion;
@@ -26,6 +27,7 @@ import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
+import brokerfromscratch.lab.tasks.TaskStartText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,6 +168,9 @@ public final class CheckCommand implements Callable<Integer> {
             }
             if (isOfProject()) {
                 passed.join().note(report);
+                if (report.has(Verdict.Kind.FAILED) && context.hasPace(Pace.TASKS)) {
+                    TaskStartText.sayIfOutdated(context);
+                }
                 TaskRoute.through(lab, context).filter(any -> report.exitCode() == 0).flatMap(TaskRoute::advice)
                     .ifPresent(terminal::say);
             }
