@@ -9,6 +9,7 @@ import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.tasks.Passed;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,8 +103,15 @@ class DetoursTest {
         }
         assertThat(String.join("", computer.project().files().values())).contains(typed);
 
+        var last = computer.context().course().ownBrokerLab(38);
+        try (var tests = new RulesRun(new Repository(computer.root()), last.check(), last::pieces)) {
+            for (int lab = 31; lab <= 38; lab++) {
+                var report = tests.ofLab(computer.sources(), lab);
+                assertThat(report.exitCode()).as("%s", String.join("\n", report.lines())).isZero();
+            }
+        }
         try (var engine = CheckEngine.open(new Repository(computer.root()))) {
-            var report = engine.check(computer.context().course().ownBrokerLab(38).check());
+            var report = engine.check(last.check());
             assertThat(report.checks()).isNotEmpty().filteredOn(check -> check.status() == Status.FAILED).isEmpty();
             assertThat(report.isMomentGreen()).isTrue();
         }

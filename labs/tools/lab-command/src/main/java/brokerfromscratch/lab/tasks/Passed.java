@@ -80,7 +80,7 @@ public record Passed(ReaderProject project, Progress progress) {
     ProjectRecord asRecord() {
         var record = project.record().at(project.position().step(), project.record().release());
         for (var task : project.tasks().stream().filter(record.step()::includes).toList()) {
-            if (project.given(task) == null && project.state(task) != TaskState.ABSENT) {
+            if (project.state(task) == TaskState.OPEN || project.given(task) == null && project.state(task) != TaskState.ABSENT) {
                 record = record.withGiven(task, isTheirs(task) ? Given.STUB : Given.ANSWER);
             }
             record = isTheirs(task) && has(task) ? record.withPassed(task, project.checksum(task)) : record;
