@@ -77,6 +77,16 @@ class DetoursTest {
     }
 
     @Test
+    @DisplayName("keeps a right answer with --ours, even if an edit of the given code fails its test")
+    void faultElsewhere() throws Exception {
+        computer.lab("start 33 --tasks");
+        computer.answer(COMMIT, RIGHT);
+        assertThat(computer.edit("ownbroker/Journal.java", "void force\\(\\) \\{", "$0 if (true) { return; }")).isTrue();
+
+        assertThat(computer.lab("start --ours")).contains("your answers: 1");
+    }
+
+    @Test
     @DisplayName("goes on after a green step, and is told which quick test still fails")
     void greenStep() throws Exception {
         computer.lab("start 33 --tasks");

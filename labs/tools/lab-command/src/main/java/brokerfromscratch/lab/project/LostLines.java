@@ -28,8 +28,10 @@ final class LostLines {
         for (var path : changed.keySet()) {
             var comments = Token.allIn(files.getOrDefault(path, "")).stream().filter(Token::isComment).toList();
             compare(path, project.parts().get(path), project.given().get(path), after.get(path), Statement.wordingOf(comments));
+            var mayBeAnswer = project.tasks().stream()
+                .anyMatch(task -> task.path().equals(path) && project.position().has(task) && project.method(task).isEmpty());
             for (var statement : project.unreadable(path)) {
-                add(path, changed.get(path), statement, !project.ours().wasGiven(path, statement.key()), "");
+                add(path, changed.get(path), statement, mayBeAnswer || !project.ours().wasGiven(path, statement.key()), "");
             }
         }
     }

@@ -42,7 +42,7 @@ final class Merge {
         files = new TreeMap<>(project.files());
         var touched = new TreeMap<>(program);
         project.given().forEach((path, file) -> {
-            if (restored.stream().noneMatch(place -> place.startsWith(path)) && project.unreadable(path).isEmpty()
+            if (restored.stream().noneMatch(place -> place.startsWith(path)) && !project.syntaxErrors().containsKey(path)
                     && written.stream().noneMatch(task -> task.path().equals(path))) {
                 touched.remove(path, file.source());
             }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.project;
 
+import brokerfromscratch.lab.pieces.ParsedFile;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Analysis.CompileError;
 import java.util.ArrayList;
@@ -32,10 +33,10 @@ public final class Move {
     private final Set<Piece> written;
     private final Set<String> restored = new HashSet<>();
     private final List<Renaming> renamings = new ArrayList<>();
-    private final List<Place> overlaps;
+    private final List<Place> overlaps = new ArrayList<>();
     private final Optional<CompileError> causedError;
     private final boolean hasCompiled;
-    private final boolean undoesRenamings;
+    private boolean undoesRenamings;
     private ReaderProject named;                    // the project after the renamings, which keep all line numbers
     private ReaderProject project;                  // the same without what was given up
     private Merge merge;
@@ -55,17 +56,26 @@ public final class Move {
         attempt();
         hasCompiled = error.isEmpty() || analysis.firstError(original.files()).isEmpty();
         causedError = error.filter(any -> hasCompiled);
-        var places = new ArrayList<>(merge.overlaps());
-        undoesRenamings = named.renamed().keySet().stream().anyMatch(renaming -> plan.restores() || error.isPresent()
-            || !places.isEmpty() || written.stream().anyMatch(task -> task.task().method().equals(renaming.to())));
-        if (undoesRenamings) {
-            places.addAll(0, named.renamed().values());
-            rename(List.copyOf(named.renamed().keySet()));
-            written.removeIf(task -> original.method(task).isEmpty() && named.hasWorkIn(task) && target.includes(task));
+        overlaps.addAll(merge.overlaps());
+        var isInTheWay = plan.restores() || error.isPresent() || !overlaps.isEmpty() || named.renamed().keySet().stream()
+            .anyMatch(renaming -> written.stream().anyMatch(task -> task.task().method().equals(renaming.to())));
+        if (isInTheWay && undoRenamings()) {
             attempt();
         }
-        overlaps = List.copyOf(places);
         compile();
+    }
+
+    /** Gives our members and classes their names back. That can also bring back an answer that seemed to be missing. */
+    private boolean undoRenamings() {
+        if (undoesRenamings || named.renamed().isEmpty()) {
+            return false;
+        }
+        var before = named;
+        undoesRenamings = true;
+        overlaps.addAll(0, before.renamed().values());
+        rename(List.copyOf(before.renamed().keySet()));
+        written.removeIf(task -> before.method(task).isEmpty() && named.hasWorkIn(task) && plan.target().includes(task));
+        return true;
     }
 
     private void rename(List<Renaming> more) {
@@ -83,7 +93,7 @@ public final class Move {
     }
 
     private void compile() {
-        while (error.isPresent() && (plan.mayReplace() || hasCompiled) && retreatFrom(error.get().place())) {
+        while (error.isPresent() && (plan.mayReplace() || hasCompiled) && (undoRenamings() || retreatFrom(error.get().place()))) {
             attempt();
         }
     }
@@ -123,9 +133,13 @@ public final class Move {
         paths.forEach(path -> texts.compute(path, (any, text) -> Optional.ofNullable(project.given().get(path))
             .map(Part::source).orElse(null)));
         for (var task : project.tasks().stream().filter(each -> paths.contains(each.path())).toList()) {
-            project.ours().methodIn(project.given(), task).ifPresent(ours -> texts.compute(task.path(), (path, text) ->
-                text.replace(ours.text(), project.method(task).filter(any -> !project.syntaxErrors().containsKey(path))
-                    .map(Part::text).orElseGet(() -> task.task().withStubIn(ours.text())))));
+            var answer = project.method(task).map(Part::text)
+                .filter(text -> ParsedFile.of("class A {" + text + "\n}").errorLine() == 0);
+            if (answer.isEmpty()) {
+                written.add(task);
+            }
+            answer.ifPresent(theirs -> project.ours().methodIn(project.given(), task)
+                .ifPresent(ours -> texts.compute(task.path(), (path, text) -> text.replace(ours.text(), theirs))));
         }
         return continueWith(texts);
     }

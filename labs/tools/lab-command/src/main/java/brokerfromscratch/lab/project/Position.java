@@ -46,9 +46,10 @@ public final class Position {
             stop -> pieces.keySet().stream().map(path -> phrasesOf(path, countAt(path, stop))).toList());
         isRecorded = step.equals(recordedOrNull);
         pieces.forEach((path, ofFile) -> {
-            // Somebody who types the pieces can be in the middle of a step.
-            var counts = isRecorded ? steps.stream().map(stop -> countAt(path, stop)).distinct().toList()
-                : IntStream.rangeClosed(0, ofFile.size()).boxed().toList();
+            // Somebody who types the pieces can be in the middle of a step. Before the recorded one, a missing piece is an edit.
+            var ends = steps.stream().map(stop -> countAt(path, stop)).toList();
+            var counts = IntStream.rangeClosed(0, ofFile.size())
+                .filter(each -> !isRecorded || each > countAt(path, step) || ends.contains(each)).boxed().toList();
             int count = !isRecorded && !files.containsKey(path) ? 0
                 : closest(counts, Optional.of(countAt(path, step)), each -> List.of(phrasesOf(path, each)));
             applied.put(path, count > 0 && count < ofFile.size() && isUnseen(ofFile.get(count), ofFile.get(count - 1)) ? count + 1

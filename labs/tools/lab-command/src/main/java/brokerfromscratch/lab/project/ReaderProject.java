@@ -42,6 +42,8 @@ public final class ReaderProject {
         given = PartScanner.partsIn(position.programFrom(Stop.BEGINNING));
         tasks().forEach(task -> find(task).ifPresent(method -> methods.put(task.id(), method)));
         parts.forEach((path, file) -> findOwn(path, file, given.containsKey(path) ? given.get(path).children() : List.of()));
+        given.keySet().stream().filter(path -> !files.containsKey(path))
+            .forEach(path -> findRenamed(given.get(path).children().get(0)));
     }
 
     private Map<String, String> withoutAnswers() {
@@ -72,6 +74,14 @@ public final class ReaderProject {
                         new Renaming(path, parent.name(), child.name(), original.name()), Place.of(path, child)));
             }
         }
+    }
+
+    /** A class was renamed if one of the reader's has most of its members. */
+    private void findRenamed(Part missing) {
+        own.stream().filter(each -> each.owner().isEmpty() && !each.part().name().equals(missing.name()))
+            .filter(each -> 2 * Part.pair(missing.children(), each.part().children()).size() > missing.children().size())
+            .findFirst().ifPresent(each -> renamed.put(new Renaming(each.path(), "", each.part().name(), missing.name()),
+                Place.of(each.path(), each.part())));
     }
 
     /** Returns true for code of another step or release. */
@@ -214,7 +224,7 @@ public final class ReaderProject {
         return method(task).map(answer -> OwnMember.neededBy(answer, own)).orElse(List.of());
     }
 
-    /** Returns the members of ours that seem to have another name now, with the renamings that would undo that. */
+    /** Returns the members and classes of ours that seem to have another name now, with the renamings that would undo that. */
     Map<Renaming, Place> renamed() {
         return renamed;
     }

@@ -69,7 +69,7 @@ public final class TaskRoute {
         var current = context.progress().current();
         var isElsewhere = current.map(lab -> lab.matches("3[1-8]") && record.pace() == Pace.TASKS && record.step() != null
             && !lab.equals(String.valueOf(record.step().lab()))).orElse(true);
-        if (isElsewhere && (record.step() != null || ProjectRecord.in(shared.sources()).isPresent())) {
+        if (isElsewhere && (ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty())) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }
     }

@@ -72,7 +72,7 @@ public final class TaskStart {
                 var remedy = opensStep ? typed + " --ours" : OwnBrokerProject.restoring(target, true);
                 throw new LabException(text.refusal(move, remedy));
             } else if (withOurs && context.hasPace(Pace.TASKS)) {
-                solved.addAll(replaceFailing(move));
+                solved.addAll(replaceFailing(move, analysis));
             }
             for (var copy : savedAnswers().entrySet()) {
                 returned.addAll(move.addAnswers(lab.shared().read(lab.aside().resolve(copy.getKey()),
@@ -132,14 +132,24 @@ public final class TaskStart {
         };
     }
 
-    /** Tests each answer that is new or was edited since it passed. Returns those that pass. */
-    private List<Piece> replaceFailing(Move move) throws IOException {
+    /**
+     * Tests each answer that is new or was edited since it passed, and returns those that pass. One that fails gets a second try
+     * beside the restored given code, because an edit there can fail a right answer.
+     */
+    private List<Piece> replaceFailing(Move move, Analysis analysis) throws IOException {
         var moved = project.with(move.files(), project.record().at(target, project.record().release()));
-        var unproven = tasks(task -> target.includes(task) && !isCurrent(task) && move.keeps(task)
-            && moved.state(task) == TaskState.READERS && !passed.has(task));
-        var solved = new TaskJudge(lab, moved, lab.home().resolve("target/lab/start")).solvedOf(unproven);
-        move.replace(unproven.stream().filter(task -> !solved.contains(task)).toList());
-        return solved;
+        var failing = new ArrayList<>(tasks(task -> target.includes(task) && !isCurrent(task) && move.keeps(task)
+            && moved.state(task) == TaskState.READERS && !passed.has(task)));
+        var tested = List.copyOf(failing);
+        var work = lab.home().resolve("target/lab/start");
+        failing.removeAll(new TaskJudge(lab, moved, work).solvedOf(tested));
+        if (!failing.isEmpty()) {
+            var restored = new Move(moved, new Move.Plan(target, List.of(), List.of(), true, false, List.of()), analysis).files();
+            failing.removeAll(new TaskJudge(lab, moved.with(restored, moved.record()), work)
+                .solvedOf(restored.equals(moved.files()) ? List.of() : List.copyOf(failing)));
+        }
+        move.replace(failing);
+        return tested.stream().filter(task -> !failing.contains(task)).toList();
     }
 
     /** Returns the tasks whose answers left the project when it went back, by the copy that has them. */

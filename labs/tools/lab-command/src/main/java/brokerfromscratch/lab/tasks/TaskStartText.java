@@ -15,6 +15,7 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +97,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
                 say("  %-7s %s%s", state == TaskState.OPEN ? "begun" : "yours", title, state == TaskState.OPEN
                     ? ", which still throws \"Your turn\"" : now.has(task) ? "" : ", which hasn't passed yet");
             } else if (!target.includes(task) && project.hasWorkIn(task)) {
-                say("  saved   %s: it comes back with step %s", title, Stop.of(task));
+                say("  saved   %s: it comes back from that copy with step %s", title, Stop.of(task));
             } else if (target.includes(task) && state != TaskState.ABSENT) {
                 var remark = remarkOnReplaced(task);
                 if (!isCurrent.test(task) || !remark.isEmpty()) {
@@ -111,8 +112,8 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
             return ", which has replaced yours at %s:%d%s".formatted(task.file(), before.project().lineOf(task),
                 before.hadOnce(task) && !before.has(task) ? ". That was edited since it passed, and now fails" : "");
         }
-        return Optional.ofNullable(context.progress().task(task).savedIn())
-            .map(copy -> "; yours stays in " + context.repository().show(lab().aside().resolve(copy))).orElse("");
+        return Optional.ofNullable(context.progress().task(task).savedIn()).map(lab().aside()::resolve).filter(Files::exists)
+            .map(copy -> "; yours stays in " + context.repository().show(copy)).orElse("");
     }
 
     private static String shown(Place place) {

@@ -154,6 +154,42 @@ class MoveTest {
     }
 
     @Test
+    @DisplayName("gives a renamed class its name back, instead of adding a twin that nothing calls")
+    void renamedClass() {
+        begin(32, 1);
+        files.replaceAll((path, text) -> text.replaceAll("\\bVersions\\b", "Offered"));
+        files.put("ownbroker/Offered.java", files.remove("ownbroker/Versions.java"));
+
+        var move = move(new Stop(32, 2), false, false);
+
+        assertThat(move.overlaps().get(0).text()).contains("class Offered");
+        assertThat(move.files()).containsOnlyKeys(OURS.programAfter(32, 2).keySet());
+    }
+
+    @Test
+    @DisplayName("gets the rest of a step that the reader has begun to type")
+    void halfTyped() {
+        begin(32, 1);
+        files = OURS.programAfter(OURS.named(32, "handle-list-offsets"));
+
+        forward(new Stop(32, 2), List.of());
+
+        assertThat(files).isEqualTo(OURS.programAfter(32, 2));
+    }
+
+    @Test
+    @DisplayName("keeps its answers if Git has left the marks of a conflict among the imports")
+    void conflict() {
+        answerValidate("return Errors.NONE; // mine");
+        edit(TOPICS, "import java.util.Set;", "<<<<<<< HEAD\nimport java.util.Set;\n=======\n>>>>>>> theirs");
+
+        var move = move(new Stop(32, 1), false, true);
+
+        assertThat(move.error()).isEmpty();
+        assertThat(move.files().get(TOPICS)).contains("// mine");
+    }
+
+    @Test
     @DisplayName("notices a file from an earlier step, but not a removed line or a line like a later one")
     void position() {
         begin(33, 4);
