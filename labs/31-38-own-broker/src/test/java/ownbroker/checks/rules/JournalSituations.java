@@ -18,6 +18,9 @@ final class JournalSituations extends Situations {
     private static final int TERM_AT = 8;
     /** A frame can have up to 100 MB, but the test's heap must have room for an answer that copies the entry. */
     private static final int LARGEST_BYTES = 65 * 1024 * 1024;
+    private static final long LONGEST_FILE_BYTES = 3_000_000_000L;
+    /** In term 0, these four bytes give an entry the CRC 0, as one in four billion has. */
+    private static final int REQUEST_WITH_CRC_0 = 0x91978DF7;
     private static final int ENTRIES_TOLD = 8;
     private static final int MANY_ENTRIES = 1_200;
 
@@ -44,6 +47,8 @@ final class JournalSituations extends Situations {
             expectKept(kept, intact);
         });
         largestEntry();
+        entryWithCrc0();
+        longestFile();
     }
 
     private byte[] anyJournal() {
@@ -145,16 +150,53 @@ final class JournalSituations extends Situations {
         Scenario.close(start(1));
     }
 
+    private void entryWithCrc0() throws IOException {
+        test.startOver();
+        tell("A journal has one undamaged entry, whose CRC happens to be 0.");
+        var entry = ByteBuffer.allocate(HEADER_BYTES + Integer.BYTES).putInt(HEADER_BYTES, REQUEST_WITH_CRC_0);
+        Files.deleteIfExists(data.resolve("journal"));
+        Files.write(data.resolve("journal"), withHeader(entry, 0).array());
+        Scenario.close(start(1));
+    }
+
+    /** The file only claims its length. An answer that reads it in one piece may refuse to start, because that loses nothing. */
+    private void longestFile() throws IOException {
+        test.startOver();
+        tell("A journal has %d bytes, and its second entry is damaged.", LONGEST_FILE_BYTES);
+        tell("The broker starts.");
+        var folder = test.newFolder();
+        var journal = Yours.create("Journal", folder);
+        Scenario.close(journal);
+        var first = withHeader(ByteBuffer.allocate(HEADER_BYTES + 1), 0).array();
+        var path = Files.write(folder.resolve("journal"), Arrays.copyOf(first, first.length + HEADER_BYTES));
+        try (var file = new RandomAccessFile(path.toFile(), "rw") {
+            @Override
+            public long length() {
+                return LONGEST_FILE_BYTES;
+            }
+        }) {
+            journal.write("file", file);
+            journal.call("findEntries");
+        } catch (AssertionError refusal) {
+            return;
+        }
+        expectEntries(1, journal);
+    }
+
     private Yours start(int expected) {
         tell("The broker starts.");
         var journal = test.closedLater(Yours.create("Journal", data));
+        expectEntries(expected, journal);
+        return journal;
+    }
+
+    private void expectEntries(int expected, Yours journal) {
         expectBetween("the number of entries", expected, expected, (int) journal.call("size"),
             "An entry that is exactly as append wrote it was cut off, and a client may have been told that it is stored.",
             "The first entry that isn't as append wrote it must go, and the later ones may depend on it.");
         if (deepestStack > MANY_ENTRIES / 2) {
             fail("The stack grows with each entry.", "A real journal has millions of them, and the broker wouldn't start.");
         }
-        return journal;
     }
 
     /** Looks only now and then, because it's slow. */
