@@ -2,6 +2,7 @@ package ownbroker.checks.rules;
 
 import java.io.IOException;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -17,12 +18,19 @@ final class ZombieSituations extends GroupPlay {
         generate(300, () -> {
             begin(dice.size(0, 3));
             for (int left = dice.size(1, 10); left > 0; left--) {
+                var waiting = List.<Player>of();
                 for (int events = dice.size(0, 3); events > 0; events--) {
+                    waiting = members.stream().filter(each -> each.isWaiting).toList();
                     anyEvent();
                 }
                 sandbox.pass(dice.oneOf(1, 20, 300));
                 var entered = sandbox.callsOf("Group.enter");
-                anyCommit();
+                var woken = waiting.stream().filter(each -> members.contains(each) && !each.isWaiting).toList();
+                if (!woken.isEmpty() && dice.laterOneIn(2)) {
+                    commitBeforeThreadsRun(woken);
+                } else {
+                    anyCommit();
+                }
                 expectUntouched(sandbox.callsOf("Group.enter") > entered, "A commit doesn't begin or end a rebalance.");
             }
         });
@@ -32,15 +40,27 @@ final class ZombieSituations extends GroupPlay {
         // A new member doesn't know its id before its first response.
         var known = members.stream().filter(each -> each.member.read("response", Object.class) != null).toList();
         if (dice.oneIn(5)) {
-            tell("A tool commits with an empty member id and generation -1.");
-            commit(null, "", NO_GENERATION, members.isEmpty() ? EnumSet.of(Errors.NONE) : refusals(),
-                members.isEmpty() ? "The operator must be able to rewind a group that has stopped."
-                    : "A member's next commit would silently undo the operator's change.");
+            commitAsTool();
         } else if (known.isEmpty() || dice.oneIn(4)) {
             commitAsStranger();
         } else {
             commitAsMember(dice.oneOf(known));
         }
+    }
+
+    /** A woken thread clears isWaiting only when it gets the lock, and another request can get it first. */
+    private void commitBeforeThreadsRun(List<Player> woken) {
+        tell("The threads of %s have been woken, but haven't run yet.", woken);
+        woken.forEach(each -> each.member.write("isWaiting", true));
+        commitAsTool();
+        woken.forEach(each -> each.member.write("isWaiting", false));
+    }
+
+    private void commitAsTool() {
+        tell("A tool commits with an empty member id and generation -1.");
+        commit(null, "", NO_GENERATION, members.isEmpty() ? EnumSet.of(Errors.NONE) : refusals(),
+            members.isEmpty() ? "The operator must be able to rewind a group that has stopped."
+                : "A member's next commit would silently undo the operator's change.");
     }
 
     private void commitAsStranger() {
