@@ -7,6 +7,7 @@ import java.util.TreeSet;
 final class ElectionSituations extends ElectionPlay {
     /** A longer timer is safe, but it must not leave the cluster without a leader for long. */
     private static final int MAX_TIMEOUTS = 30;
+    private static final int LOST_ELECTIONS = 25;
 
     ElectionSituations(Scenario test, String task) {
         super(test, task);
@@ -15,6 +16,10 @@ final class ElectionSituations extends ElectionPlay {
     void checkTimer() throws IOException {
         generate(300, () -> {
             begin(Clusters.anySize(dice));
+            if (dice.laterOneIn(40)) {
+                stayCutOff();
+                return;
+            }
             for (int left = dice.size(1, 8); left > 0; left--) {
                 while (dice.oneIn(2)) {
                     anyEvent();
@@ -22,6 +27,15 @@ final class ElectionSituations extends ElectionPlay {
                 tick();
             }
         });
+    }
+
+    private void stayCutOff() {
+        tell("It can't reach any other node for a long time.");
+        for (int count = 1; count <= LOST_ELECTIONS; count++) {
+            sandbox.pass(deadlineMs() + 1 - sandbox.nowMs());
+            tell("A tick comes just after deadline number %d.", count);
+            expectElection();
+        }
     }
 
     private void tick() {
@@ -128,7 +142,9 @@ final class ElectionSituations extends ElectionPlay {
             begin(Clusters.anySize(dice));
             campaign();
             for (int left = dice.size(2, 24); left > 0; left--) {
-                if (dice.oneIn(3)) {
+                if (is("LEADER") && dice.laterOneIn(6)) {
+                    campaignAfterRival();
+                } else if (dice.oneIn(3)) {
                     passSomeSupport();
                 } else if (Yours.has("Election", "noteAsking") && dice.oneIn(5)) {
                     var node = dice.oneOf(others);
@@ -140,6 +156,13 @@ final class ElectionSituations extends ElectionPlay {
                 askForMajority();
             }
         });
+    }
+
+    /** This takes less time than support lasts, so an answer must not carry any into the new term. */
+    private void campaignAfterRival() {
+        seeHigherTerm();
+        test.pass(deadlineMs() + 1 - sandbox.nowMs());
+        campaign();
     }
 
     private void passSomeSupport() {
