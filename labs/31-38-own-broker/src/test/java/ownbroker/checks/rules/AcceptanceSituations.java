@@ -30,6 +30,11 @@ final class AcceptanceSituations extends ReplicationSituations {
             for (int left = dice.size(3, 24); left > 0; left--) {
                 if (dice.laterOneIn(25)) {
                     lead();
+                } else if (dice.laterOneIn(40)) {
+                    copyNewEntriesTo(dice.oneOf(followers));
+                    perhapsLoseEntries();
+                    lead();
+                    copyNewEntriesTo(dice.oneOf(followers));
                 } else if (dice.oneIn(5)) {
                     propose();
                 } else {
@@ -61,6 +66,29 @@ final class AcceptanceSituations extends ReplicationSituations {
         terms = stored();
         List.of(confirmed, next, onTheirWay).forEach(Map::clear);
         tell("It wins term %d, and now has entries of the terms %s.", term, terms);
+    }
+
+    private void copyNewEntriesTo(int id) {
+        propose();
+        while (confirmed.getOrDefault(id, 0) < terms.size()) {
+            answer(id);
+        }
+    }
+
+    /** A rival can win if a majority has no more than it has. Then it replaces the rest, whoever had confirmed that. */
+    private void perhapsLoseEntries() {
+        var kept = sizes.values().stream().sorted().skip((followers.size() + 1) / 2).findFirst().orElse(terms.size());
+        if (kept >= terms.size()) {
+            return;
+        }
+        terms = terms.upTo(kept).plus(++term, 1);
+        truncate(kept);
+        journal.call("append", entryAt(terms, kept));
+        sizes.replaceAll((id, size) -> Math.min(size, kept));
+        // A node that follows has no waiting clients.
+        leader.read("waiting", Map.class).clear();
+        responses.clear();
+        tell("Another node leads term %d, and replaces entries as in lab 38. That leaves %s.", term, terms);
     }
 
     private void propose() {

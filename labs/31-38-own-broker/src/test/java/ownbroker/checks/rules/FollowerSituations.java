@@ -1,7 +1,9 @@
 package ownbroker.checks.rules;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** Gives a follower excerpts from a leader's journal. The test knows that whole journal, and so knows what is safe. */
 final class FollowerSituations extends ReplicationSituations {
@@ -26,7 +28,7 @@ final class FollowerSituations extends ReplicationSituations {
                 var start = dice.oneIn(2) ? dice.edgeOr(0, leader.size())
                     : Math.max(0, Math.min(leader.size(), dice.oneOf(common(), own.size()) + dice.between(-1, 1)));
                 var fits = start <= common();
-                expect("fits", fits, node.call("fits", send(start, leader.size()).excerpt()),
+                expect("fits", fits, node.call("fits", send(start).excerpt()),
                     fits ? "The two journals are equal before this start, and a NO only sends the leader further back."
                         : "The leader's journal and the follower's aren't equal before this start.");
                 own = expectLeadersEntriesKept();
@@ -40,7 +42,7 @@ final class FollowerSituations extends ReplicationSituations {
             begin();
             for (int left = dice.size(1, 3); left > 0; left--) {
                 perhapsChangeLeader();
-                var sent = send(dice.edgeOr(0, common()), leader.size());
+                var sent = send(dice.edgeOr(0, common()));
                 node.call("makeRoomFor", sent.excerpt());
                 own = expectLeadersEntriesKept();
                 if (common() < Math.min(sent.end(), own.size())) {
@@ -55,20 +57,34 @@ final class FollowerSituations extends ReplicationSituations {
     void store() throws IOException {
         generate(400, () -> {
             begin();
-            for (int left = dice.size(1, 5); left > 0; left--) {
+            for (int left = dice.size(1, 8); left > 0; left--) {
                 perhapsChangeLeader();
                 storeOne();
+            }
+            if (announced <= own.size() && common() == own.size() && dice.laterOneIn(3)) {
+                storeEmptyEntry();
             }
         });
     }
 
+    /** It isn't committed, because lab 37 can't apply it yet. */
+    private void storeEmptyEntry() {
+        var term = leader.last() + 1;
+        tell("A new leader sends an entry of term %d for index %d. Its request has no bytes, as in lab 38.", term, own.size());
+        var entry = Yours.create("Entry", term, new byte[0]).object();
+        node.call("store", Yours.create("Excerpt", own.size(), own.last(), committed, new ArrayList<>(List.of(entry))));
+        expect("the journal", own.plus(term, 1), stored(), "The leader counts on all entries up to the excerpt's end.");
+        if (file.forcedLength() < file.length()) {
+            fail("This entry wouldn't survive a power loss.", "The leader counts an empty entry like any other.");
+        }
+    }
+
     private void storeOne() {
-        var canMakeRoom = Yours.has("Journal", "truncate");
-        var sent = send(dice.edgeOr(0, common()), canMakeRoom || common() == own.size() ? leader.size() : common());
+        var sent = send(dice.edgeOr(0, common()));
         if (common() < Math.min(sent.end(), own.size())) {
             own = own.upTo(common());
-            journal.call("truncate", own.size());
-            tell("makeRoomFor leaves %s.", own);
+            truncate(own.size());
+            tell("The entries in its way are removed before store is called, as in lab 38. That leaves %s.", own);
         }
         var forces = sandbox.callsOf(Sandbox.FORCE);
         var nowCommitted = committedAfter(node, leader, () -> node.call("store", sent.excerpt()));
@@ -125,8 +141,8 @@ final class FollowerSituations extends ReplicationSituations {
     }
 
     /** Messages can be late, so an excerpt may be from any earlier moment of the leader's term. */
-    private Sent send(int start, int maxEnd) {
-        var end = dice.oneIn(4) ? start : dice.edgeOr(start, maxEnd);
+    private Sent send(int start) {
+        var end = dice.oneIn(4) ? start : dice.edgeOr(start, leader.size());
         var leadersCount = committedIn(leader, own);
         announced = Math.max(announced, leadersCount);
         tell("It gets an excerpt: start %d, termBefore %d, committed %d, entries %s.", start, leader.before(start), leadersCount,

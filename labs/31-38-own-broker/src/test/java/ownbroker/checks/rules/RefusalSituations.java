@@ -9,6 +9,7 @@ final class RefusalSituations extends ReplicationSituations {
     private static final int REFUSALS_FOR_GAP = 2;
 
     private Terms terms;
+    private int term;
     private Yours leader;
 
     RefusalSituations(Scenario test) throws IOException {
@@ -19,10 +20,11 @@ final class RefusalSituations extends ReplicationSituations {
         generate(400, () -> {
             var pair = leaderAndFollower();
             terms = pair.one();
+            term = terms.last();
             var committed = committedIn(terms, pair.other());
             var ids = dice.shuffled(Clusters.anyIds(dice, dice.oneOf(3, 3, 5)));
             tell("A leader has entries of the terms %s, and has committed %d.", terms, committed);
-            leader = node(terms, committed, ids.size(), terms.last());
+            leader = node(terms, committed, ids.size(), term);
             ids.stream().skip(2).filter(id -> dice.oneIn(2)).forEach(this::confirm);
             if (dice.laterOneIn(4)) {
                 confirm(ids.get(1));
@@ -33,7 +35,24 @@ final class RefusalSituations extends ReplicationSituations {
                 search(ids.get(2), terms.upTo(dice.edgeOr(0, terms.size())));
             }
             expectUntouched(leader, terms, committed, "A refusal changes only the leader's view of that follower.");
+            for (int left = dice.laterOneIn(5) ? 4 : 0; left > 0 && accepts(ids.get(1)); left--) {
+                leader.call("lead", ++term);
+                terms = stored();
+                tell("Before it sends any entry, the leader has to win term %d. Then it has %s.", term, terms);
+                search(ids.get(1), pair.other());
+            }
         });
+    }
+
+    /** Ends a search, because an answer may reset its own fields in onAccepted. That task's own tests report its failures. */
+    private boolean accepts(int id) {
+        try {
+            leader.call("onAccepted", id, leader.get("excerptFor", id));
+            tell("Node %d accepts an excerpt.", id);
+            return true;
+        } catch (AssertionError openOrWrong) {
+            return false;
+        }
     }
 
     private void confirm(int id) {
@@ -67,8 +86,8 @@ final class RefusalSituations extends ReplicationSituations {
     private int refuse(int id, Yours sent, int followerSize) {
         var limit = startOf(sent);
         if (dice.laterOneIn(4)) {
-            leader.call("propose", requestAt(terms.plus(terms.last(), 1), terms.size()));
-            terms = terms.plus(terms.last(), 1);
+            terms = terms.plus(term, 1);
+            leader.call("propose", requestAt(terms, terms.size() - 1));
             tell("A client's request is appended while an excerpt is on its way.");
             // The first guess is the journal's end, so an answer may count back from the new end.
             limit = leader.<Integer>byNode("next").getOrDefault(id, terms.size());

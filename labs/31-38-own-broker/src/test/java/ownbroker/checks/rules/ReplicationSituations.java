@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Generates journals that elections and crashes can leave behind, and builds a {@code Replication} that has one of them. */
+/**
+ * Generates journals that elections and crashes can leave behind, and builds a {@code Replication} that has one of them.
+ * The answers of lab 37 stay in the finished broker, so their situations include what only lab 38 brings about.
+ */
 abstract class ReplicationSituations extends Situations {
     private static final int HEADER_BYTES = 12;
     private static final int CORRELATION_ID_AT = 4;
@@ -107,12 +110,19 @@ abstract class ReplicationSituations extends Situations {
         return node;
     }
 
+    /** Does what {@code Journal.truncate} does, which lab 37 doesn't have yet. */
+    void truncate(int index) {
+        List<?> places = journal.read("places", List.class);
+        places.subList(index, places.size()).clear();
+        file.setLength((long) journal.call("end"));
+    }
+
     Yours excerptOf(Terms terms, int start, int end, int committed) {
         var entries = new ArrayList<>(IntStream.range(start, end).mapToObj(index -> entryAt(terms, index).object()).toList());
         return Yours.create("Excerpt", start, terms.before(start), committed, entries);
     }
 
-    private Yours entryAt(Terms terms, int index) {
+    Yours entryAt(Terms terms, int index) {
         return Yours.create("Entry", terms.before(index + 1), requestAt(terms, index));
     }
 
