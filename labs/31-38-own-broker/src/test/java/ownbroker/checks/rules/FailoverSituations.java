@@ -1,6 +1,7 @@
 package ownbroker.checks.rules;
 
 import java.io.IOException;
+import java.util.List;
 
 /** Asks a node what it can conclude from its journal after a change of leader. */
 final class FailoverSituations extends ReplicationSituations {
@@ -18,8 +19,13 @@ final class FailoverSituations extends ReplicationSituations {
             tell("The voter has entries of the terms %s, and has applied %d.", voter, committed);
             var node = follower(voter, committed);
             tell("The candidate has %s, and has applied %d.", candidate, candidateCommitted);
-            var isNewer = voter.last() == candidate.last() ? voter.size() > candidate.size() : voter.last() > candidate.last();
-            var otherEnd = excerptOf(candidate, candidate.size(), candidate.size(), candidateCommitted);
+            var size = candidate.size();
+            if (size > 0 && dice.laterOneIn(10)) {
+                size = dice.oneOf(100_000, 50_000_000);
+                tell("More entries of its last term make that %d in all.", size);
+            }
+            var isNewer = voter.last() == candidate.last() ? voter.size() > size : voter.last() > candidate.last();
+            var otherEnd = Yours.create("Excerpt", size, candidate.last(), candidateCommitted, List.of());
             expect("isNewerThan", isNewer, node.call("isNewerThan", otherEnd),
                 isNewer ? "The voter has an entry that the candidate lacks, and it may be committed without the voter knowing."
                     : "The candidate can't lack a committed entry of the voter's. Such refusals can leave a cluster leaderless.");
