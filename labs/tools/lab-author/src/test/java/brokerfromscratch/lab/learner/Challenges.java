@@ -34,7 +34,7 @@ final class Challenges {
         var code = listings.get(0);
         var lines = listings.get(listings.size() - 1).lines().toList();
         switch (lab) {
-            case 31 -> before("Topics", "return Errors.NONE;", code);
+            case 31 -> edit("Topics", "(?s)(Errors validate\\(.*?)(return Errors.NONE;)", "$1" + code + "$2");
             case 32 -> before("Partition", "batch.ensureValid", code);
             case 33 -> {
                 before("Journal", "file.setLength", code);
