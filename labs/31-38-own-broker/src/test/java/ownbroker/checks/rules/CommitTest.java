@@ -66,16 +66,20 @@ class CommitTest extends Scenario {
     @DisplayName("the half of a change that clients have seen survives, too")
     void halfChange() throws IOException {
         create("alarms");
-        node.part("state").get("topics").write("byName", new FailsForOneTopic());
+        var byName = new FailsForOneTopic();
+        node.part("state").get("topics").write("byName", byName);
         tell("A client asks for readings and doors. A bug throws after the first, so other clients see readings.");
         try {
             node.call("commit", Yours.callStatic("Request", "parse", (Object) request("readings", "doors")));
         } catch (AssertionError expected) {
             tell("The client gets an error. Later, the power fails.");
         }
-        var topics = topicsOf(restartIn(forced));
-        require(topics.contains("readings"), "the topics after the restart: " + topics,
+        expect("the number of times it was applied", 1, byName.attempts,
+            "Nothing undoes the half that has worked, so each attempt repeats it. For a Produce, that can store records twice.");
+        var again = restartIn(forced);
+        require(topicsOf(again).contains("readings"), "the topics after the restart: " + topicsOf(again),
             "The request failed, but it had already changed the state. The replay must repeat that.");
+        expect("the number of entries", 2, again.part("journal").call("size"), "The replay carries out every entry.");
     }
 
     @Test
@@ -111,9 +115,12 @@ class CommitTest extends Scenario {
 
     @SuppressWarnings("serial")
     private static final class FailsForOneTopic extends TreeMap<String, List<?>> {
+        private int attempts;
+
         @Override
         public List<?> put(String name, List<?> partitions) {
             if (name.equals("doors")) {
+                attempts++;
                 throw new IllegalStateException("a bug that this test has planted");
             }
             return super.put(name, partitions);
