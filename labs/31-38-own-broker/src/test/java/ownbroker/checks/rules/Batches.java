@@ -16,6 +16,7 @@ final class Batches {
     private static final int CRC_AT = 17;
     private static final int ATTRIBUTES_AT = 21;
     private static final int LAST_OFFSET_DELTA_AT = 23;
+    private static final int SEQUENCE_AT = 53;
     private static final int COUNT_AT = 57;
 
     record Producer(long id, short epoch) {
@@ -31,14 +32,14 @@ final class Batches {
     static MemoryRecords of(long baseOffset, Producer producer, int sequence, int count, int valueBytes, Compression codec) {
         var readings = new SimpleRecord[count > MAX_REAL_RECORDS ? 1 : count];
         Arrays.fill(readings, new SimpleRecord(1_000, new byte[valueBytes]));
-        var records = MemoryRecords.withIdempotentRecords(baseOffset, codec, producer.id(), producer.epoch(), sequence,
+        var records = MemoryRecords.withIdempotentRecords(baseOffset, codec, producer.id(), producer.epoch(), 0,
             RecordBatch.NO_PARTITION_LEADER_EPOCH, readings);
-        if (count > MAX_REAL_RECORDS) {
-            var bytes = records.buffer().putInt(LAST_OFFSET_DELTA_AT, count - 1).putInt(COUNT_AT, count);
-            var crc = new CRC32C();
-            crc.update(bytes.duplicate().position(ATTRIBUTES_AT));
-            bytes.putInt(CRC_AT, (int) crc.getValue());
-        }
+        // The library would refuse the negative sequence number of a faulty producer.
+        var bytes = records.buffer().putInt(SEQUENCE_AT, sequence);
+        bytes.putInt(LAST_OFFSET_DELTA_AT, count - 1).putInt(COUNT_AT, count);
+        var crc = new CRC32C();
+        crc.update(bytes.duplicate().position(ATTRIBUTES_AT));
+        bytes.putInt(CRC_AT, (int) crc.getValue());
         return records;
     }
 

@@ -63,6 +63,10 @@ final class SequenceSituations extends Situations {
     private void send(Sender sender) {
         var count = dice.laterOneIn(15) ? 130 : dice.size(1, 4);
         if (sender.producer == Producer.WITHOUT_ID) {
+            // Without an id the number means nothing, so a client may send any.
+            arrive(sender, dice.laterOneIn(3) ? dice.oneOf(0, 4) : RecordBatch.NO_SEQUENCE, count);
+        } else if (dice.laterOneIn(25)) {
+            tell("A faulty client has an id, but doesn't number its next batch.");
             arrive(sender, RecordBatch.NO_SEQUENCE, count);
         } else if (sender.stored.isEmpty() && dice.laterOneIn(4)) {
             // One huge batch stands for a producer's first two billion records.
@@ -92,7 +96,7 @@ final class SequenceSituations extends Situations {
         }
         var isNext = !batch.hasProducerId() || first == sender.next && original.isEmpty();
         tell(batch.hasProducerId() ? "Producer %d, in epoch %d, sends the numbers %d to %d."
-            : "A producer without an id sends a batch.",
+            : "A producer without an id sends a batch whose baseSequence() is %3$d.",
             sender.producer.id(), sender.producer.epoch(), first, batch.lastSequence());
         if (testsOrder) {
             expectOrder(sender, batch, isNext);
@@ -113,7 +117,7 @@ final class SequenceSituations extends Situations {
     private void expectOrder(Sender sender, RecordBatch batch, boolean isNext) {
         expect("the error", isNext ? Errors.NONE : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
             Scenario.errorOf(() -> sequences.call("requireNext", batch)),
-            !batch.hasProducerId() ? "A producer with enable.idempotence=false doesn't number its records."
+            !batch.hasProducerId() ? "A producer with enable.idempotence=false has no id, so its numbers mean nothing."
                 : isNext ? "This batch keeps the producer's records in order, with none missing and none twice."
                 : "In this epoch, the producer's next record has the number " + sender.next + ".");
     }
