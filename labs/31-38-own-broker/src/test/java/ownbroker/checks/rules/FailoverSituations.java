@@ -2,6 +2,7 @@ package ownbroker.checks.rules;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /** Asks a node what it can conclude from its journal after a change of leader. */
 final class FailoverSituations extends ReplicationSituations {
@@ -18,6 +19,10 @@ final class FailoverSituations extends ReplicationSituations {
             var candidateCommitted = committedIn(candidate, voter);
             tell("The voter has entries of the terms %s, and has applied %d.", voter, committed);
             var node = follower(voter, committed);
+            // The voter can have won an election without its last entry only if that entry wasn't committed yet.
+            if (candidateCommitted < voter.size() && candidateCommitted <= voter.commonWith(candidate) && dice.laterOneIn(4)) {
+                leadInVain(node, Math.max(voter.last(), candidate.last()) + 1);
+            }
             tell("The candidate has %s, and has applied %d.", candidate, candidateCommitted);
             var size = candidate.size();
             if (size > 0 && dice.laterOneIn(10)) {
@@ -31,6 +36,15 @@ final class FailoverSituations extends ReplicationSituations {
                     : "The candidate can't lack a committed entry of the voter's. Such refusals can leave a cluster leaderless.");
             expectUntouched(node, voter, committed, "Comparing two journals changes neither.");
         });
+    }
+
+    /** Leaves the journal as it is, but the node's other fields have a term that none of its entries has. */
+    private void leadInVain(Yours node, int term) {
+        tell("It has led term %d, but the next leader has replaced that term's entry with an older one.", term);
+        int size = (int) node.call("size");
+        node.call("lead", term);
+        truncate(size);
+        node.read("waiting", Map.class).clear();
     }
 
     /** One node is asked again and again, while it applies entries, gets new ones, and sees new terms. */
