@@ -6,6 +6,7 @@ import java.util.Map;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 
 /**
  * Plays consumers that join, leave and sync in any order, and follows what their group must do about it. It keeps its own copy
@@ -119,7 +120,10 @@ abstract class GroupPlay extends Situations {
             return;
         }
         tell("%s sends the plan.", player);
-        group.call("sync", new SyncGroupRequestData().setMemberId(player.id()).setGenerationId(generation));
+        // A plan can leave a member without partitions.
+        var plan = members.stream().filter(each -> !dice.oneIn(4))
+            .map(each -> new SyncGroupRequestAssignment().setMemberId(each.id()).setAssignment(new byte[8])).toList();
+        group.call("sync", new SyncGroupRequestData().setMemberId(player.id()).setGenerationId(generation).setAssignments(plan));
         enter(Phase.STABLE);
         members.stream().filter(each -> each == player || each.isWaiting).forEach(each -> hold(each, false));
     }
