@@ -101,7 +101,7 @@ final class DetourWalk {
             } else if (said.contains("FAILED") || said.contains("does not compile")) {
                 assertThat(said).contains("start --ours");
                 lab("start --ours");
-            } else if (said.startsWith("lab: ") || said.contains("can't be found") || said.contains("still doesn't compile")) {
+            } else if (said.startsWith("lab: ") || said.contains("To restore the given code") || said.contains("still doesn't")) {
                 lab(ADVICE.matcher(said).results().reduce((first, last) -> last).orElseThrow().group(1));
             } else if (said.contains("Now let Kafka's own clients")) {
                 new Milestones(here.context().progress()).passedAgain(here.context().course().ownBrokerLab(from.lab()).file());

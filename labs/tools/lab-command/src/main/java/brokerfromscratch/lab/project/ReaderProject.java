@@ -225,7 +225,7 @@ public final class ReaderProject {
     }
 
     /** Returns the members and classes of ours that seem to have another name now, with the renamings that would undo that. */
-    Map<Renaming, Place> renamed() {
+    public Map<Renaming, Place> renamed() {
         return renamed;
     }
 

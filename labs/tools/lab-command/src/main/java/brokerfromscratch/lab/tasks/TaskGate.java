@@ -61,6 +61,9 @@ record TaskGate(LearnerContext context, Stop here) {
 
     private void sayHowToGoOn(List<Piece> pending) {
         var task = pending.get(0);
+        context.course().ownBroker().read().renamed().forEach((renaming, place) -> say(
+            "%s: you have renamed %s to %s, but the quick tests know only our names.", place.fileAndLine(), renaming.to(),
+            renaming.from()));
         say("You are at step %d of lab %d. You can move on once one of these passes:", here.step(), here.lab());
         say("  %-28sthe quick tests", quickTestsOf(task));
         say("  %-28sthe step's check, with Kafka's clients", LearnerContext.type("check", task.lab(), task.step()));
