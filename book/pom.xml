@@ -149,13 +149,14 @@
                 <root>${project.basedir}/../labs/18-raft-log/src/test/java</root>
                 <root>${project.basedir}/../labs/07-groups/src/test/java</root>
                 <root>${project.basedir}/../labs/29-two-sites/src/test/java</root>
-                <!-- likewise, for the pieces of the small broker -->
+                <!-- likewise, for the small broker's pieces and the pages' stand-ins -->
                 <root>${project.basedir}/../labs/tools/lab-command/src/main/java</root>
               </compileSourceRoots>
               <includes>
                 <include>brokerfromscratch/book/**/*.java</include>
                 <include>brokerfromscratch/testkit/**/*.java</include>
                 <include>brokerfromscratch/lab/pieces/*.java</include>
+                <include>brokerfromscratch/lab/marks/StandIns.java</include>
               </includes>
               <excludes>
                 <exclude>**/shell/*</exclude>

@@ -66,7 +66,7 @@ final class ChallengeBlocks extends BlockMacroProcessor {
         return isChapter ? "../" : "";
     }
 
-    private static List<Challenge> named(String names) {
+    static List<Challenge> named(String names) {
         return names.equals("all") ? Challenges.ALL
             : Stream.of(names.split(",")).map(name -> Challenges.named(name)
                 .orElseThrow(() -> new IllegalArgumentException("no board has the challenge " + name))).toList();
@@ -77,7 +77,7 @@ final class ChallengeBlocks extends BlockMacroProcessor {
     }
 
     /** The chapters have the solutions, so the list of all does not repeat them. */
-    private static List<String> goals() {
+    static List<String> goals() {
         return Challenges.ALL.stream().filter(Challenge::hasGoal).map(each -> ". *%s.* %s (%s)".formatted(each.title(),
             each.goal(), each.name().equals("first-kill") ? "first page" : "chapter " + each.chapter().substring(0, 2))).toList();
     }

@@ -42,6 +42,10 @@ record CodeFile(String name, List<String> header, List<String> code) {
         return Optional.of(method).filter(linesOfMethods()::containsKey).map(this::id);
     }
 
+    List<String> anchors() {
+        return linesOfMethods().keySet().stream().map(this::id).toList();
+    }
+
     String html(CodeLines colours) {
         var lines = new ArrayList<>(language().isEmpty() ? CodeLines.plain(code) : colours.coloured(code));
         var links = new ArrayList<String>();

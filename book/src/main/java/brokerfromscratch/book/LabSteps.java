@@ -28,6 +28,6 @@ final class LabSteps {
     }
 
     static String chapter(Path root, String folder) throws IOException {
-        return Files.readString(root.resolve("book/chapters/" + folder + ".adoc")).replace("\r\n", "\n");
+        return Sources.written(root.resolve("book/chapters/" + folder + ".adoc"));
     }
 }

@@ -76,6 +76,9 @@ final class Links {
         if (Manuals.isMarkdown(page.source()) && !exists(file)) {          // a manual's link must work in the repository, too
             return nowhere(page, href);
         }
+        if (file.equals(Path.of("slides")) && page.source().startsWith("book")) {      // a code host has only their sources
+            return page.toRoot() + "slides/index.html";
+        }
         if (ADDED.contains(file)) {
             return page.toRoot() + Sources.target(file);
         }

@@ -39,7 +39,7 @@ final class Manuscript {
             var copy = work.resolve(page);
             Files.createDirectories(copy.getParent());
             var paper = new PaperPage(page, pages, volume, sources, glossary);
-            var source = Files.readString(sources.root().resolve(page)) + new Signposts(sources.root()).after(page);
+            var source = Sources.written(sources.root().resolve(page)) + new Signposts(sources.root()).after(page);
             Files.writeString(copy, paper.of(volume == Volume.THIN && page.equals(Glossary.PAGE)
                 ? Glossary.onlyUsedIn(textsWithoutGlossary(), source) : source));
         }
@@ -49,7 +49,7 @@ final class Manuscript {
     private SortedMap<String, String> textsWithoutGlossary() throws IOException {
         var texts = new TreeMap<String, String>();
         for (var page : inThisVolume(pages.stream().filter(page -> !page.equals(Glossary.PAGE)).toList())) {
-            texts.put(page.getFileName().toString(), Files.readString(sources.root().resolve(page)));
+            texts.put(page.getFileName().toString(), Sources.written(sources.root().resolve(page)));
         }
         return texts;
     }

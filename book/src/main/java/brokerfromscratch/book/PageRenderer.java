@@ -1,6 +1,7 @@
 package brokerfromscratch.book;
 
 import brokerfromscratch.brokers.machine.CloneAddress;
+import brokerfromscratch.lab.marks.StandIns;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -64,7 +65,7 @@ final class PageRenderer implements AutoCloseable {
 
     Printed page(Path source) {
         current = source;
-        var document = asciidoctor.loadFile(source.toFile(), options("html5", false, Map.of("showtitle", "")));
+        var document = asciidoctor.loadFile(source.toFile(), options("html5", false, Map.of("showtitle", "", "site", "")));
         var html = document.convert();
         reportBackticks(html);
         return new Printed(document.getDoctitle(), Diagrams.inTheColoursOfThePage(html));
@@ -117,6 +118,7 @@ final class PageRenderer implements AutoCloseable {
 
     private Options options(String backend, boolean standalone, Map<String, Object> more) {
         var attributes = Attributes.builder()
+            .attribute(StandIns.ATTRIBUTE, "")
             .attribute("root", forwardSlashes(root))
             .attribute("imagesdir", forwardSlashes(work))
             .attribute("imagesoutdir", forwardSlashes(work))

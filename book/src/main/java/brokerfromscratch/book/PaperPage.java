@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * Adapts the source of a page, so that all pages can be in one document. Two pages may have the same anchor, so each anchor gets
- * the name of its page as a prefix. A link that leaves the volume becomes its text, and says where to look. Line numbers do not
- * change, so that warnings name the right line.
+ * the name of its page as a prefix. A link that leaves the volume becomes its text, and says where to look.
  *
  * @param page     relative to the repository
  * @param pages    those of the book, in all volumes
@@ -29,7 +28,7 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
         Pattern.compile("(?ms)^\\[%collapsible(?:%open)?\\.guided]\\R\\.(\\V+)\\R=====$(.*?)^=====$");
     private static final Pattern PIECE = Pattern.compile("(?m)^((?:piece|answer)::[\\w-]+)\\[]");
 
-    private static final Map<String, String> LABELS = Map.of("[.in-kafka]", "In Kafka", "[.then-and-now]", "Then and now",
+    static final Map<String, String> LABELS = Map.of("[.in-kafka]", "In Kafka", "[.then-and-now]", "Then and now",
         "[.predict]", "Predict", "[.opinion]", "Opinion", "[.your-turn]", "Your turn", "[.challenge-task]", "Challenge");
 
     static String anchor(Path page) {

@@ -39,6 +39,11 @@ record PaperPictures(Map<String, String> values, String rules) {
         return new PaperPictures(values, withValues(rules, values));
     }
 
+    /** Replaces the variables in a picture or a style sheet. */
+    String withValues(String text) {
+        return withValues(text, values);
+    }
+
     private static String withValues(String text, Map<String, String> values) {
         return USE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
     }
@@ -63,11 +68,15 @@ record PaperPictures(Map<String, String> values, String rules) {
 
     /** Leaves out the rules for classes that a picture lacks. The PDF's converter searches the whole picture for each rule. */
     static String withoutUnusedRules(String svg) {
+        return STYLE.matcher(svg).replaceAll(style -> Matcher.quoteReplacement(usedBy(svg, style.group())));
+    }
+
+    static String usedBy(String svg, String rules) {
         var present = CLASSES.matcher(svg).results().flatMap(found -> Stream.of(found.group(1).split(" +"))).collect(toSet());
-        return STYLE.matcher(svg).replaceAll(style -> Matcher.quoteReplacement(RULE.matcher(style.group()).results()
+        return RULE.matcher(rules).results()
             .filter(rule -> Stream.of(rule.group(1).split(","))
                 .anyMatch(selector -> CLASS.matcher(selector).results().allMatch(name -> present.contains(name.group(1)))))
-            .map(MatchResult::group).collect(joining())));
+            .map(MatchResult::group).collect(joining());
     }
 
     private String diagram(String svg) {

@@ -4,26 +4,51 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Provides the pictures for a build: those in {@code book/pictures}, a map for each part, and the small broker's classes. */
 final class Pictures {
+    static final Path FOLDER = Path.of("book", "pictures");
+    /** Begins the style sheet that a picture carries for a code host. */
+    static final String GENERATED_STYLE = "/* generated, like the width above */";
+
+    private static final Pattern FOR_A_CODE_HOST =
+        Pattern.compile("(?s) width=\"\\d+\">\\s*<style>" + Pattern.quote(GENERATED_STYLE) + ".*?</style>");
     private static final Pattern BOX = Pattern.compile("class=\"(box|ghost)\" data-parts=\"([a-z ]+)\"");
     private static final Pattern CLASS_BOX = Pattern.compile("class=\"box\" data-labs=\"([\\d ]+)\"([^>]*>)(<text.*</text>)");
 
     private Pictures() {}
 
     static void copy(Sources sources, Path folder) throws IOException {
-        Trees.copy(sources.root().resolve("book/pictures"), folder);
-        var map = Files.readString(folder.resolve("map.svg"));
+        Trees.copy(sources.root().resolve(FOLDER), folder);
+        for (var picture : all(sources).entrySet()) {
+            Files.writeString(folder.resolve(picture.getKey()), picture.getValue());
+        }
+    }
+
+    /** Returns the pictures by file name. */
+    static Map<String, String> all(Sources sources) throws IOException {
+        var pictures = new TreeMap<String, String>();
+        try (var files = Files.newDirectoryStream(sources.root().resolve(FOLDER), "*.svg")) {
+            for (var file : files) {
+                pictures.put(file.getFileName().toString(), drawing(file));
+            }
+        }
         for (var part : sources.course().parts()) {
-            Files.writeString(folder.resolve("map-" + part.key() + ".svg"), marked(map, part.key()));
+            pictures.put("map-" + part.key() + ".svg", marked(pictures.get("map.svg"), part.key()));
         }
-        var classes = Files.readString(folder.resolve("own-classes.svg"));
         for (int lab = 31; lab <= 38; lab++) {
-            Files.writeString(folder.resolve("own-classes-" + lab + ".svg"), classesAfter(classes, lab));
+            pictures.put("own-classes-" + lab + ".svg", classesAfter(pictures.get("own-classes.svg"), lab));
         }
+        return pictures;
+    }
+
+    /** Returns a picture without its generated size and style, so that it takes those of the page or the slide. */
+    static String drawing(Path file) throws IOException {
+        return FOR_A_CODE_HOST.matcher(Files.readString(file).replace("\r\n", "\n")).replaceFirst(">");
     }
 
     /** Marks the classes that name this lab in their {@code data-labs}, and leaves only an outline of those that come later. */

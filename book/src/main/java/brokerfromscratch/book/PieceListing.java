@@ -46,7 +46,15 @@ record PieceListing(Piece piece) {
     }
 
     String heading() {
-        return "Piece " + piece.number() + ": `" + piece.file() + "`, " + place();
+        return number() + fileAndPlace();
+    }
+
+    String number() {
+        return "Piece " + piece.number() + ": ";
+    }
+
+    String fileAndPlace() {
+        return "`" + piece.file() + "`, " + place();
     }
 
     private String place() {

@@ -21,9 +21,10 @@ import org.asciidoctor.extension.BlockMacroProcessor;
  * of stills. {@code recording::NAME[rule=2]} shows only the second run.
  */
 final class Recordings extends BlockMacroProcessor {
+    private static final Map<String, Recording> PLAYED = new HashMap<>();
+
     private final Path pictures;
     private final BiConsumer<String, String> problems;
-    private final Map<String, Recording> played = new HashMap<>();
 
     /** @param problems gets the text by which the line can be found, and what is wrong */
     Recordings(Path pictures, BiConsumer<String, String> problems) {
@@ -70,11 +71,11 @@ final class Recordings extends BlockMacroProcessor {
         }
     }
 
-    private Recording recorded(String name, Object rule) {
+    static Recording recorded(String name, Object rule) {
         if (!Scripts.BY_NAME.containsKey(name)) {
             throw new IllegalArgumentException("Scripts.java has no script of this name");
         }
-        var all = played.computeIfAbsent(name, script -> Scripts.BY_NAME.get(script).get());
+        var all = PLAYED.computeIfAbsent(name, script -> Scripts.BY_NAME.get(script).get());
         return rule == null ? all : new Recording(all.title(), all.runs().get(Integer.parseInt(rule.toString()) - 1));
     }
 
@@ -100,8 +101,10 @@ final class Recordings extends BlockMacroProcessor {
 
     /** A picture on paper has its own style sheet, with the light colours. {@link PaperPictures} puts in the rest. */
     private static String withStyle(String svg) {
-        var rules = PlayerHtml.file("scene.css").replaceAll("(?s)/\\*.*?\\*/", "")
-            .replaceAll("light-dark\\((#\\w+), #\\w+\\)", "$1");
-        return svg.replace("</svg>", "<style>" + rules + "</style></svg>");
+        return svg.replace("</svg>", "<style>" + lightRules() + "</style></svg>");
+    }
+
+    static String lightRules() {
+        return PlayerHtml.file("scene.css").replaceAll("(?s)/\\*.*?\\*/", "").replaceAll("light-dark\\((#\\w+), #\\w+\\)", "$1");
     }
 }

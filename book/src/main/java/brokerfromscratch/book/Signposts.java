@@ -97,7 +97,7 @@ final class Signposts extends Treeprocessor {
 
     private String link(Path page, Path from) {
         var title = text(root.resolve(page)).lines().filter(line -> line.startsWith("= ")).findFirst().orElseThrow();
-        return "xref:%s[%s]".formatted(Sources.slashes(from.getParent().relativize(page)),
+        return "xref:%s[%s]".formatted(Sources.linkTo(page, from),
             title.substring(2).replaceFirst("^(\\d\\d) ", "chapter $1, "));
     }
 

@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.lab.marks.StandIns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 record Sources(Path root, Course course) {
     /** The title of the pages that follow the part on production. They have no lab, so they belong to none of its parts. */
     static final String ENDING = "Your application in production";
+    static final Path OUTLINE = Path.of("book", "outline.adoc");
     /** Follows the last chapter on the small broker. */
     static final Path ON_KUBERNETES = Path.of("book", "own-broker-on-kubernetes.adoc");
 
@@ -28,14 +30,14 @@ record Sources(Path root, Course course) {
         "further-reading.adoc", "glossary.adoc");
 
     static Sources of(Path root) throws IOException {
-        return new Sources(root, Course.read(root.resolve("book/outline.adoc")));
+        return new Sources(root, Course.read(root.resolve(OUTLINE)));
     }
 
     /** Returns all pages of the book, relative to the repository. The {@link Manuals} are not among them. */
     List<Path> pages() throws IOException {
         var pages = new ArrayList<>(existing(FIRST_PAGES));
         pages.addAll(beforeYouStart());
-        pages.add(Path.of("book", "outline.adoc"));
+        pages.add(OUTLINE);
         for (var part : course.parts()) {
             pagesOf(part).filter(page -> Files.exists(root.resolve(page)) && pageFor(page).equals(page)).forEach(pages::add);
             if (part.leadsToTheEnding()) {
@@ -150,6 +152,16 @@ record Sources(Path root, Course course) {
     /** Replaces the first line that matches with an include of this file. */
     static String withInclude(String text, Pattern line, Path file) {
         return line.matcher(text).replaceFirst(Matcher.quoteReplacement("include::" + slashes(file.toAbsolutePath()) + "[]"));
+    }
+
+    /** Returns a page as its author wrote it, without the generated {@link StandIns}. */
+    static String written(Path file) throws IOException {
+        return StandIns.removedFrom(Files.readString(file));
+    }
+
+    /** Returns the address by which a page links a file. Both are relative to the repository. */
+    static String linkTo(Path file, Path page) {
+        return slashes(page.getParent().relativize(file));
     }
 
     static String slashes(Path path) {

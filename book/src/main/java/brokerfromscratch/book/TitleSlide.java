@@ -2,7 +2,6 @@ package brokerfromscratch.book;
 
 import brokerfromscratch.recording.Markup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,9 +19,9 @@ record TitleSlide(String map, String classes) {
     private static final Pattern PLAIN = Pattern.compile("(?s)<section class=\"title\"[^>]*>\\s*<h1>.*?</h1>");
 
     static TitleSlide read(Path root) throws IOException {
-        var pictures = root.resolve("book/pictures");
-        return new TitleSlide(Files.readString(pictures.resolve("map.svg")),
-            Files.readString(pictures.resolve("own-classes.svg")));
+        var pictures = root.resolve(Pictures.FOLDER);
+        return new TitleSlide(Pictures.drawing(pictures.resolve("map.svg")),
+            Pictures.drawing(pictures.resolve("own-classes.svg")));
     }
 
     /** Returns the printed deck with this slide in place of Asciidoctor's. The notes stay. */

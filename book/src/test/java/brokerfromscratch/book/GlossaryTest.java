@@ -39,7 +39,7 @@ class GlossaryTest {
     void explained() throws IOException {
         for (var chapter : chapters()) {
             var number = chapter.getFileName().toString().substring(0, 2);
-            var folded = withFoldedSteps(Files.readString(chapter));
+            var folded = withFoldedSteps(Sources.written(chapter));
             assertThat(links(folded)).as("chapter " + number).containsAll(glossary.terms().entrySet().stream()
                 .filter(term -> term.getValue().chapters().contains(number)).map(term -> term.getKey()).toList());
         }
@@ -59,7 +59,7 @@ class GlossaryTest {
     @DisplayName("is linked once in a chapter, where it is used first, and each link finds its word")
     void once() throws IOException {
         for (var chapter : chapters()) {
-            assertThat(links(Files.readString(chapter))).as(chapter.toString())
+            assertThat(links(Sources.written(chapter))).as(chapter.toString())
                 .doesNotHaveDuplicates().isSubsetOf(glossary.terms().keySet());
         }
     }

@@ -6,7 +6,6 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.Route;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -123,6 +122,6 @@ class RoutesTest {
     }
 
     private static String page(String file) throws IOException {
-        return Files.readString(ROOT.resolve("book").resolve(file)).replace("\r\n", "\n");
+        return Sources.written(ROOT.resolve("book").resolve(file));
     }
 }

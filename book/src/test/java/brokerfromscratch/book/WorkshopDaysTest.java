@@ -68,6 +68,6 @@ class WorkshopDaysTest {
     private static String[] sectionsOf(String number) throws IOException {
         var chapter = Sources.of(ROOT).pages().stream()
             .filter(page -> Sources.slashes(page).startsWith("book/chapters/" + number)).findFirst().orElseThrow();
-        return Files.readString(ROOT.resolve(chapter)).split("(?m)^=+ ");
+        return Sources.written(ROOT.resolve(chapter)).split("(?m)^=+ ");
     }
 }

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.StandIns;
 import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ final class ReadmeText {
 
     private ReadmeText(LabPlaces places) {
         this.places = places;
-        this.chapter = MarkedLayer.text(places.chapter());
+        this.chapter = StandIns.removedFrom(MarkedLayer.text(places.chapter()));
         attributes.put("root", "../..");
         ATTRIBUTE.matcher(chapter).results().forEach(found -> attributes.put(found.group(1), found.group(2)));
     }

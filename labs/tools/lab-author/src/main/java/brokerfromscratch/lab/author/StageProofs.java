@@ -15,6 +15,7 @@ import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.marks.StandIns;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
@@ -41,7 +42,7 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine, Rules
 
     Proof textsAgree() {
         var against = new ArrayList<>(Catalogue.read(places).unreadable());
-        var chapter = Files.exists(places.chapter()) ? MarkedLayer.text(places.chapter()) : "";
+        var chapter = Files.exists(places.chapter()) ? StandIns.removedFrom(MarkedLayer.text(places.chapter())) : "";
         var ours = lab.oursAfter();
         for (var step : places.lab().steps()) {
             var name = "step " + step.number();

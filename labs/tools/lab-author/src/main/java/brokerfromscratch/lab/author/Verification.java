@@ -5,6 +5,7 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.StandIns;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,7 +30,7 @@ final class Verification {
     void readTexts() {
         tell(TextProofs.exist(places));
         var page = places.chapter();
-        var text = Files.exists(page) ? MarkedLayer.text(page) : "";
+        var text = Files.exists(page) ? StandIns.removedFrom(MarkedLayer.text(page)) : "";
         var labPage = LabPage.of(page.getFileName().toString(), text);
         var texts = new TextProofs(places.lab(), labPage, CheckSource.below(places.checks()));
         texts.all().forEach(this::tell);

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.StandIns;
 import brokerfromscratch.lab.pieces.Piece;
 import java.nio.file.Files;
 import java.util.List;
@@ -50,7 +51,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {
         var root = lab.repository().root();
         var file = root.resolve("book/chapters/" + lab.folder() + ".adoc");
-        var text = Files.exists(file) ? MarkedLayer.text(file) : "";
+        var text = Files.exists(file) ? StandIns.removedFrom(MarkedLayer.text(file)) : "";
         return new PlainText(root, LearnerContext.type("book", lab.lab())).of(edit.apply(text));
     }
 

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.InlineMarkup;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.StandIns;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -144,7 +145,7 @@ final class PlainText {
         var tag = include.group(2);
         var region = new ArrayList<String>();
         var isInside = tag == null;
-        for (var each : MarkedLayer.text(root.resolve(include.group(1))).lines().toList()) {
+        for (var each : StandIns.removedFrom(MarkedLayer.text(root.resolve(include.group(1)))).lines().toList()) {
             if (each.matches(" *(//|#) (tag|end|lesson[\\w-]*)::.*")) {
                 isInside ^= each.contains("::" + tag + "[");
             } else if (isInside) {

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.demo;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.marks.StandIns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -48,7 +49,7 @@ record SourceTexts(SortedMap<String, List<String>> linesByFile) {
 
     /** Unlike {@code Files.readAllLines}, this accepts invalid UTF-8. */
     private static List<String> lines(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+        return StandIns.removedFrom(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)).lines().toList();
     }
 
     private static String name(Path root, Path file) {

@@ -9,5 +9,7 @@
  *   // end::step3
  *   // tag::cut-tail[]   // end::cut-tail[]                               for the book alone
  * </pre>
+ *
+ * {@link brokerfromscratch.lab.marks.StandIns} has the marks around the generated lines of the book's pages.
  */
 package brokerfromscratch.lab.marks;

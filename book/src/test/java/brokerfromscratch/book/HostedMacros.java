@@ -1,0 +1,118 @@
+package brokerfromscratch.book;
+
+import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.playground.game.Challenge;
+import brokerfromscratch.playground.game.Solution;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the stand-ins for our macros: a plain listing for code, and a sentence for what only the site can do. */
+final class HostedMacros {
+    private static final Path FIRST_KILL = Path.of("labs", "tools", "playground", "first-kill.svg");
+
+    private final Sources sources;
+    private final HostedPictures pictures;
+    private final Pieces pieces;
+    private final Map<String, Solution> solutions = new HashMap<>();
+
+    HostedMacros(Sources sources, HostedPictures pictures) {
+        this.sources = sources;
+        this.pictures = pictures;
+        this.pieces = Pieces.read(sources.root().resolve(SmallBrokerMacro.MODULE));
+    }
+
+    /** Returns the stand-in for the line {@code macro::target[attributes]}. */
+    String standIn(String macro, String target, String attributes, Path page) throws IOException {
+        var options = Stream.of(attributes.split(",")).map(option -> option.strip().split("=")).filter(pair -> pair.length == 2)
+            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        var lab = options.getOrDefault("lab", nameOf(page));
+        return switch (macro) {
+            case "piece" -> piece(Integer.parseInt(lab), target);
+            case "answer" -> java(pieces.named(Integer.parseInt(lab), target).added());
+            case "program" -> options.containsKey("method") ? method(target, options.get("method"), Integer.parseInt(lab))
+                : file(target, page);
+            case "recording" -> recording(target, options.get("rule"), page);
+            case "challenge" -> challenges(target, page);
+            case "recordings" -> onTheSite("lists and plays them", page);
+            case "timetable" -> onTheSite("shows the timetable of link:%s[this workshop]"
+                .formatted(Sources.linkTo(Path.of("slides", "workshops", target + ".yaml"), page)), page);
+            case "typical-mistakes" -> onTheSite("lists these mistakes, lab by lab", page);
+            case "include" -> otherPage(target, page);
+            default -> throw new IllegalArgumentException(page + ": HostedMacros.java has no stand-in for " + macro + "::");
+        };
+    }
+
+    static String onTheSite(String whatItDoes, Path page) {
+        return "_The book's site %s: `./lab book%s`._\n".formatted(whatItDoes,
+            page.endsWith("index.adoc") ? "" : " " + nameOf(page));
+    }
+
+    /** Returns a chapter's number, or the name of any other page. */
+    private static String nameOf(Path page) {
+        return page.getFileName().toString().replaceFirst("(?<=^\\d\\d)-.*|\\.adoc$", "");
+    }
+
+    private String piece(int lab, String name) {
+        var listing = PieceListing.of(pieces, pieces.named(lab, name), false);
+        return "[#piece-%s]\n.%s\n%s".formatted(name, listing.fileAndPlace(), java(listing.piece().added()));
+    }
+
+    private String method(String type, String method, int lab) {
+        return "." + ProgramFiles.title(type, lab) + "\n" + java(ProgramFiles.methodAfter(pieces, lab, type, method));
+    }
+
+    /** A plain listing has no anchors, so those of its methods stand above it. */
+    private String file(String type, Path page) throws IOException {
+        var path = ProgramFiles.fileOf(type);
+        var file = CodeFile.read(sources.root().resolve(path));
+        var anchors = file.anchors().stream().map("[[%s]]"::formatted).collect(Collectors.joining());
+        return "%slink:%s[`%s`], without its imports:\n\n%s"
+            .formatted(anchors, Sources.linkTo(path, page), file.name(), java(file.code()));
+    }
+
+    private static String java(List<String> code) {
+        return "[source,java]\n----\n" + String.join("\n", code).stripTrailing().stripIndent().strip() + "\n----\n";
+    }
+
+    /** Shows the last still of the first run, which is how the story ends before any fix. */
+    private String recording(String name, String rule, Path page) {
+        var recording = Recordings.recorded(name, rule);
+        var run = recording.runs().get(0);
+        int step = recording.stills(run).stream().reduce(0, Math::max);
+        var still = run.steps().get(step);
+        var title = recording.title() + (run.rule().isEmpty() ? "" : " (" + run.rule() + ")");
+        return "[#recording-%s]\n.%s, step %d: %s\nimage::%s[\"%s\"]\n\n%s".formatted(name, title, step + 1,
+            still.sentence(), pictures.still(rule == null ? name : name + "-" + rule, run.svg(step)),
+            String.join(". ", still.scene().facts()), onTheSite("plays all steps of this recording", page));
+    }
+
+    private String challenges(String names, Path page) {
+        var challenges = ChallengeBlocks.named(names);
+        var shown = switch (names) {
+            case "first-kill" -> "image::%s[\"The leader is killed, and another broker takes over\"]\n"
+                .formatted(Sources.slashes(Pictures.FOLDER.relativize(FIRST_KILL)));
+            case "all" -> String.join("\n", ChallengeBlocks.goals()) + "\n";
+            default -> challenges.stream().map(this::withFoldedSolution).collect(Collectors.joining("\n"));
+        };
+        var them = challenges.size() == 1 ? "this challenge" : "these challenges";
+        return shown + "\n" + onTheSite("lets you play " + them, page);
+    }
+
+    private String withFoldedSolution(Challenge challenge) {
+        var solution = solutions.computeIfAbsent(challenge.name(), name -> Solution.of(challenge));
+        return "*Challenge: %s* %s\n\n[%%collapsible]\n.A solution\n====\nThe moves: %s.\n\n%s\n====\n"
+            .formatted(challenge.goal(), challenge.opening(), solution.moves(), solution.lesson());
+    }
+
+    /** Prose exists only once, so a passage from another page becomes a link. */
+    private String otherPage(String target, Path page) {
+        var other = target.startsWith("{root}/") ? Path.of(target.substring("{root}/".length()))
+            : page.resolveSibling(target).normalize();
+        return "* See xref:%s[%s].\n".formatted(Sources.linkTo(other, page), sources.titleOf(other));
+    }
+}

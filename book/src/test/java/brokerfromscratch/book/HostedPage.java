@@ -1,0 +1,74 @@
+package brokerfromscratch.book;
+
+import brokerfromscratch.lab.marks.StandIns;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds what a code host can't show in a page, and gives each such block its {@linkplain StandIns stand-in}. */
+record HostedPage(Sources sources, HostedListings listings, HostedMacros macros, HostedPictures pictures) {
+    /** Every fenced block matches, so that an example of a macro inside one is left alone. */
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^(?:" + String.join("|",
+        "(?<guided>\\[%collapsible(?:%open)?\\.guided]\n\\V+\n=====\n.*?^=====)",
+        "(?<head>(?:(?:\\[|\\.[^. ])\\V+\n)*)(?<fence>-{4,}|\\.{4,})\n(?<body>.*?)^\\k<fence>",
+        "(?!image|ifn?def|ifeval|endif)(?<macro>[a-z-]+)::(?<target>[^\\[\\s]+)\\[(?<options>\\V*)]",
+        "\\[\\.(?<role>[a-z-]+)(?:#[\\w-]+)?]") + ")\n");
+    private static final Pattern DIAGRAM = Pattern.compile("\\[plantuml,target=([\\w-]+).*]\n");
+
+    /**
+     * Returns the text that the page's file should have.
+     *
+     * @param page relative to the repository
+     */
+    String updated(Path page, String text) throws IOException {
+        var written = StandIns.removedFrom(text).stripTrailing() + "\n";
+        var updated = new StringBuilder();
+        var block = BLOCK.matcher(written);
+        while (block.find()) {
+            block.appendReplacement(updated, Matcher.quoteReplacement(withStandIn(block, page, text)));
+        }
+        return withPictureFolder(block.appendTail(updated).toString(), page) + wayOn(page);
+    }
+
+    private String withStandIn(Matcher block, Path page, String text) throws IOException {
+        var original = block.group();
+        if (block.group("guided") != null) {
+            return StandIns.paired(original, HostedMacros.onTheSite("has a guided way here, for typing every line", page));
+        }
+        if (block.group("macro") != null) {
+            var standIn = macros.standIn(block.group("macro"), block.group("target"), block.group("options"), page);
+            return StandIns.paired(original, standIn);
+        }
+        if (block.group("role") != null) {              // on the site, the style sheet labels a box
+            var label = PaperPage.LABELS.get("[." + block.group("role") + "]");
+            return label == null ? original : StandIns.addedLine("*" + label + "*") + original;
+        }
+        var diagram = DIAGRAM.matcher(block.group("head"));
+        if (diagram.find()) {
+            var file = pictures.diagram(diagram.group(1), block.group("body"));
+            return StandIns.paired(original, diagram.replaceFirst("") + "image::" + file + "[A sequence diagram]\n");
+        }
+        return listings.standIn(block.group("head"), original, page, text).map(code -> StandIns.paired(original, code))
+            .orElse(original);
+    }
+
+    private static String withPictureFolder(String text, Path page) {
+        var line = StandIns.addedLine(":imagesdir: " + Sources.linkTo(Pictures.FOLDER, page));
+        return text.contains("\nimage::") ? text.replaceFirst("(?m)^= .*\n", "$0" + line) : text;
+    }
+
+    /** Links the next page, unless the box with the routes does. A manual has neither. */
+    private String wayOn(Path page) throws IOException {
+        var pages = sources.pages();
+        if (!pages.contains(page)) {
+            return "";
+        }
+        var routes = new Signposts(sources.root()).after(page);
+        var next = pages.stream().skip(pages.indexOf(page) + 1L).findFirst()
+            .filter(each -> !routes.contains(Sources.linkTo(each, page)))
+            .map(each -> " · Next page: xref:%s[%s]".formatted(Sources.linkTo(each, page), sources.titleOf(each)));
+        return StandIns.added("\n'''\n\nxref:%s[All chapters]%s%s"
+            .formatted(Sources.linkTo(Sources.OUTLINE, page), next.orElse(""), routes.isEmpty() ? "\n" : routes));
+    }
+}
