@@ -5,25 +5,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The parts and chapters of the course, in order. Read from {@code outline.adoc}. */
 record Course(List<Part> parts) {
-    private static final Pattern CHAPTER = Pattern.compile("\\[\\[chapter-(\\d\\d)]](\\d\\d) ([a-z0-9-]+):: (.+)");
+    private static final Pattern PART_ANCHOR = Pattern.compile("\\[\\[([ivx]+)-[a-z-]+]]");
+    private static final Pattern CHAPTER =
+        Pattern.compile("\\[\\[chapter-(\\d\\d)]](?:xref:\\S+\\[)?(\\d\\d) ([a-z0-9-]+)]?:: (.+)");
 
-    record Part(String title, List<Chapter> chapters) {
-        /** Its numeral in lower case, such as {@code iv}. The names of its pages and of its map are made from it. */
-        String key() {
-            return title.replaceFirst("\\..*", "").toLowerCase(Locale.ROOT);
-        }
-
+    /** @param key the beginning of its anchor, such as {@code iv}. It names the part's pages and its map, and no page shows it */
+    record Part(String key, String title, List<Chapter> chapters) {
+        /** Returns whether this is the first volume's one part. */
         boolean buildsTheSmallBroker() {
             return key().equals("viii");
         }
 
-        /** Returns whether the book's ending follows this part. The later parts stand on their own. */
+        /** Returns whether the book's ending follows this part. The last part stands on its own. */
         boolean leadsToTheEnding() {
             return key().equals("vii");
         }
@@ -52,10 +50,14 @@ record Course(List<Part> parts) {
 
     static Course read(Path outline) throws IOException {
         var parts = new ArrayList<Part>();
+        var key = "";
         for (var line : Files.readAllLines(outline)) {
+            var anchor = PART_ANCHOR.matcher(line);
             var chapter = CHAPTER.matcher(line);
-            if (line.startsWith("== ")) {
-                parts.add(new Part(line.substring(3), new ArrayList<>()));
+            if (anchor.matches()) {
+                key = anchor.group(1);
+            } else if (line.startsWith("=== ")) {
+                parts.add(new Part(key, line.substring("=== ".length()), new ArrayList<>()));
             } else if (chapter.matches()) {
                 parts.get(parts.size() - 1).chapters.add(new Chapter(chapter.group(2), chapter.group(3), chapter.group(4)));
             }

@@ -16,21 +16,27 @@ record DeckIndex(Path root, List<Workshop> workshops, boolean hasDecks) {
     void writeTo(Path folder) throws IOException {
         var page = Files.readString(root.resolve("slides/theme/index.html"));
         Files.writeString(Files.createDirectories(folder).resolve("index.html"),
-            page.replace("{{workshops}}", days()).replace("{{decks}}", lessons()));
+            page.replace("{{volumes}}", section(Volume.THIN) + section(Volume.LARGE)));
     }
 
-    private String days() {
-        var html = new Markup();
-        workshops.stream().sorted(Comparator.comparing(Workshop::minutes))
+    private String section(Volume volume) throws IOException {
+        var html = new Markup().add("<h2>%s</h2>\n<h3>Workshops</h3>\n<ul>\n", volume.subtitle());
+        workshops.stream().filter(workshop -> volumeOf(workshop) == volume)
+            .sorted(Comparator.comparing(Workshop::minutes).thenComparing(Workshop::name))
             .forEach(workshop -> add(html, workshop.name(), workshop.title(), workshop.kind(), false));
-        return html.toString();
+        html.raw("</ul>\n<h3>Lessons</h3>\n<ul>\n");
+        Deck.all(root).stream().filter(deck -> deck.isOfChapter() && volumeOf(deck) == volume).forEach(deck ->
+            add(html, deck.name(), deck.title(), deck.question(), !Solutions.lesson(deck.text()).equals(deck.text())));
+        return html.raw("</ul>\n").toString();
     }
 
-    private String lessons() throws IOException {
-        var html = new Markup();
-        Deck.all(root).stream().filter(Deck::isOfChapter).forEach(deck ->
-            add(html, deck.name(), deck.title(), deck.question(), !Solutions.lesson(deck.text()).equals(deck.text())));
-        return html.toString();
+    private static Volume volumeOf(Workshop workshop) {
+        var slides = workshop.parts().stream().flatMap(part -> part.slides().stream());
+        return slides.anyMatch(slide -> slide.deck().isOfSmallBroker()) ? Volume.THIN : Volume.LARGE;
+    }
+
+    private static Volume volumeOf(Deck deck) {
+        return deck.isOfSmallBroker() ? Volume.THIN : Volume.LARGE;
     }
 
     private void add(Markup html, String name, String title, String description, boolean hasSolutions) {

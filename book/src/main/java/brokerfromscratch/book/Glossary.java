@@ -69,7 +69,7 @@ record Glossary(Map<String, Term> terms) {
             : users.stream().filter(name -> name.matches("\\d\\d-.*")).limit(1).map(name -> name.substring(0, 2)).toList();
         var other = byVolume.get(false);
         return term.group().substring(0, term.start(3) - term.start()) + (here.isEmpty() ? "" : " " + String.join(", ", here))
-            + (other.isEmpty() ? "" : " (vol.{nbsp}1: " + String.join(", ", other) + ")");
+            + (other.isEmpty() ? "" : " (vol.{nbsp}2: " + String.join(", ", other) + ")");
     }
 
     /** Removes the links to the glossary, because slides include parts of a chapter, but have no glossary. */

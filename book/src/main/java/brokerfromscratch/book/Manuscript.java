@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * <pre>
  *   Before you start        the preface, the front page, the playground, the outline, the pages before the start
  *   a part of the course    its opening page, its chapters, its questions
- *   the ending              after Part VII: a project of your own, and how to run it
+ *   the ending              after the part on production: a project of your own, and how to run it
  *   At the back             glossary, ... and the index
  * </pre>
  */
@@ -60,13 +60,19 @@ final class Manuscript {
         whole.append(included(List.of(Volume.THIN_PREFACE)));
         whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
         for (var part : sources.course().parts()) {
-            whole.append(part(part.key(), part.title(), Sources.pagesOf(part).toList()));
+            whole.append(part(part.key(), titleInVolume(part, part.title()), Sources.pagesOf(part).toList()));
             if (part.leadsToTheEnding()) {
-                whole.append(part("ending", Sources.ENDING, sources.ending()));
+                whole.append(part("ending", titleInVolume(part, Sources.ENDING), sources.ending()));
             }
         }
         whole.append(part("back", "At the back", sources.appendices()));
         return whole.toString();
+    }
+
+    /** A book has no level above its parts, so where both volumes are in one file, each part names its volume. */
+    private String titleInVolume(Course.Part part, String title) {
+        var ofPart = part.buildsTheSmallBroker() ? Volume.THIN : Volume.LARGE;
+        return volume == Volume.ALL ? ofPart.subtitle() + ": " + title : title;
     }
 
     private List<Path> inThisVolume(List<Path> candidates) {

@@ -1,12 +1,12 @@
 package brokerfromscratch.book;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * next and previous page.
  */
 final class Navigation {
+    private static final String UNNUMBERED = "<li class=\"of-part\"><span class=\"number\"></span>%s</li>\n";
+
     private final Sources sources;
     private final List<Page> inOrder;
     private final Page manuals;
@@ -28,41 +30,56 @@ final class Navigation {
         inOrder.forEach(page -> pages.put(page.source(), page));
     }
 
-    String course(Page here) {
-        var html = new StringBuilder(startHere(here));
-        var front = inOrder.stream().filter(this::isAtTheFront).toList();
-        html.append(list(Stream.concat(front.stream(), Stream.of(manuals)).toList(), here));
-        var ending = sources.ending().stream().map(pages::get).toList();
-        for (var part : sources.course().parts()) {
-            html.append(part(part, here)).append(part.leadsToTheEnding() ? titled(Sources.ENDING, ending, here) : "");
-        }
-        var appendices = inOrder.stream().filter(page -> isAfterTheParts(page) && !ending.contains(page)).toList();
-        return html + titled("At the back", appendices, here);
+    String course(Page here) throws IOException {
+        var introductions = sources.beforeYouStart().stream().map(pages::get).toList();
+        var front = inOrder.subList(0, inOrder.indexOf(pages.get(Sources.OUTLINE)) + 1);
+        var isInIntroduction = sources.beforeYouStart().contains(here.source());
+        var appendices = sources.appendices().stream().map(pages::get);
+        return list(front, here) + fold("Before you start", list(introductions, here), isInIntroduction)
+            + firstVolume(here) + secondVolume(here, front.stream().map(Page::source).anyMatch(here.source()::equals))
+            + titled("At the back", Stream.concat(appendices, Stream.of(manuals)).toList(), here);
     }
 
-    /** The small broker's part comes late in the list, so the pages at the front link it at the top. */
-    private String startHere(Page here) {
-        return sources.course().parts().stream().filter(part -> part.buildsTheSmallBroker() && isAtTheFront(here))
-            .map(part -> pages.get(part.opening())).filter(Objects::nonNull)
-            .map(page -> link(page, "Start here: the small broker, task by task", here))
-            .map("<ul>\n<li class=\"start\">%s</li>\n</ul>\n"::formatted)
-            .collect(Collectors.joining());
+    /** The course is never folded. Two of the subjects that follow it are chapters of the second volume. */
+    private String firstVolume(Page here) {
+        var part = sources.course().parts().stream().filter(Course.Part::buildsTheSmallBroker).findFirst().orElseThrow();
+        return heading(Volume.THIN) + "<ol>\n" + unnumbered(part.opening(), "Start here", here) + chapters(part, here)
+            + subject("12-word-count", "Then: stream processing", here)
+            + subject("19-high-availability", "Then: high availability", here)
+            + unnumbered(Sources.ON_KUBERNETES, "Then: Kubernetes", here) + unnumbered(part.questions(), "Questions", here)
+            + unnumbered(ProgramFiles.PAGE, "The finished program", here) + "</ol>\n";
+    }
+
+    /** Only the current part is open, which keeps the sidebar short. The pages at the front show all parts. */
+    private String secondVolume(Page here, boolean isAtTheFront) {
+        var html = new StringBuilder(heading(Volume.LARGE));
+        for (var part : sources.course().parts().stream().filter(each -> !each.buildsTheSmallBroker()).toList()) {
+            var entries = unnumbered(part.opening(), "Where we are", here) + chapters(part, here)
+                + unnumbered(part.questions(), "Questions", here);
+            var isOpen = isAtTheFront || Sources.pagesOf(part).anyMatch(here.source()::equals);
+            html.append(fold(part.title(), "<ol>\n" + entries + "</ol>", isOpen));
+            if (part.leadsToTheEnding()) {
+                html.append(titled(Sources.ENDING, sources.ending().stream().map(pages::get).toList(), here));
+            }
+        }
+        return html.toString();
+    }
+
+    private static String heading(Volume volume) {
+        return "<h2 class=\"volume\">" + volume.subtitle() + "</h2>\n";
+    }
+
+    private static String fold(String title, String content, boolean isOpen) {
+        return "<details%s><summary>%s</summary>\n%s</details>\n".formatted(isOpen ? " open" : "", Html.escaped(title), content);
+    }
+
+    /** Returns a second link to a chapter. Only the chapter's own entry is marked as the current page. */
+    private static String subject(String chapter, String text, Page here) {
+        return UNNUMBERED.formatted("<a href=\"%schapters/%s.html\">%s</a>".formatted(here.toRoot(), chapter, text));
     }
 
     private String titled(String title, List<Page> some, Page here) {
         return some.isEmpty() ? "" : "<h2>" + title + "</h2>\n" + list(some, here);
-    }
-
-    private boolean isAtTheFront(Page page) {
-        return !belongsToAPart(page) && !isAfterTheParts(page);
-    }
-
-    private boolean belongsToAPart(Page page) {
-        return sources.course().parts().stream().flatMap(Sources::pagesOf).anyMatch(page.source()::equals);
-    }
-
-    private boolean isAfterTheParts(Page page) {
-        return inOrder.indexOf(page) > inOrder.indexOf(pages.get(Path.of("book", "outline.adoc"))) && !belongsToAPart(page);
     }
 
     private String list(List<Page> some, Page here) {
@@ -70,21 +87,13 @@ final class Navigation {
             .collect(Collectors.joining("", "<ul>\n", "</ul>\n"));
     }
 
-    /** Only the current part is open, which keeps the sidebar short. The pages at the front show all parts. */
-    private String part(Course.Part part, Page here) {
-        var open = Sources.pagesOf(part).anyMatch(here.source()::equals) || isAtTheFront(here);
-        return "<details%s><summary>%s</summary>\n<ol>\n%s%s%s</ol></details>\n".formatted(open ? " open" : "",
-            Html.escaped(part.title()), unnumbered(part.opening(), "Where we are", here),
-            part.chapters().stream().map(chapter -> chapter(chapter, here)).collect(Collectors.joining()),
-            (part.buildsTheSmallBroker() ? unnumbered(Sources.ON_KUBERNETES, "On Kubernetes", here) : "")
-                + unnumbered(part.questions(), "Questions", here)
-                + (part.buildsTheSmallBroker() ? unnumbered(ProgramFiles.PAGE, "The finished program", here) : ""));
+    private String chapters(Course.Part part, Page here) {
+        return part.chapters().stream().map(chapter -> chapter(chapter, here)).collect(Collectors.joining());
     }
 
     private String unnumbered(Path source, String text, Page here) {
         var page = pages.get(source);
-        return page == null ? "" : "<li class=\"of-part\"><span class=\"number\"></span>%s%s</li>\n"
-            .formatted(link(page, text, here), sections(page, here));
+        return page == null ? "" : UNNUMBERED.formatted(link(page, text, here) + sections(page, here));
     }
 
     private String chapter(Course.Chapter chapter, Page here) {
@@ -95,19 +104,6 @@ final class Navigation {
         var entry = page == null ? outline(chapter, here) : link(page, page.title().replaceFirst("^\\d\\d ", ""), here);
         return "<li><span class=\"number\">%s</span>%s%s%s</li>\n".formatted(chapter.number(), entry,
             lab == null ? minutes : link(lab, "lab", here), sections(page, here) + sections(lab, here));
-    }
-
-    /** Adds links to the written chapters in the outline. */
-    String outlineWithLinks(Page outline) {
-        var html = outline.html();
-        for (var chapter : sources.course().chapters()) {
-            var name = chapter.number() + " " + chapter.name();
-            var anchor = "<a id=\"" + chapter.anchor() + "\"></a>";
-            var page = Sources.chapterAndLab(chapter).map(pages::get).filter(Objects::nonNull).findFirst();
-            html = page.isPresent() ? html.replace(anchor + name, anchor + link(page.get(), name, outline))
-                : html.replace("<dt class=\"hdlist1\">" + anchor, "<dt class=\"hdlist1 unwritten\">" + anchor);
-        }
-        return html;
     }
 
     private static String outline(Course.Chapter chapter, Page here) {

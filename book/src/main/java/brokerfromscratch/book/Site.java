@@ -117,8 +117,7 @@ final class Site {
 
     private void writeBook(List<Page> pages, Navigation navigation, Path site) throws IOException {
         for (var page : pages) {
-            var text = isOutline(page) ? navigation.outlineWithLinks(page) : page.html();
-            write(page.withHtml(text), navigation.course(page), navigation.wayOn(page), site);
+            write(page, navigation.course(page), navigation.wayOn(page), site);
         }
     }
 
@@ -131,9 +130,5 @@ final class Site {
             .replace("{{course}}", sidebar)
             .replace("{{way-on}}", wayOn)
             .replace("{{text}}", Listings.withColumns(Listings.withPrompts(page.html()))));
-    }
-
-    private static boolean isOutline(Page page) {
-        return page.target().equals("outline.html");
     }
 }

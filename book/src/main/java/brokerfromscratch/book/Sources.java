@@ -36,8 +36,8 @@ record Sources(Path root, Course course) {
     /** Returns all pages of the book, relative to the repository. The {@link Manuals} are not among them. */
     List<Path> pages() throws IOException {
         var pages = new ArrayList<>(existing(FIRST_PAGES));
-        pages.addAll(beforeYouStart());
         pages.add(OUTLINE);
+        pages.addAll(beforeYouStart());
         for (var part : course.parts()) {
             pagesOf(part).filter(page -> Files.exists(root.resolve(page)) && pageFor(page).equals(page)).forEach(pages::add);
             if (part.leadsToTheEnding()) {

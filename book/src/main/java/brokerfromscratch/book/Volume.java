@@ -8,17 +8,17 @@ import java.util.stream.Stream;
 /** The pages that go into one file. The EPUB has all, and on paper the small broker is a book of its own. */
 enum Volume {
     ALL("broker-from-scratch", "Build a broker that Kafka's own clients can use", ""),
-    LARGE("broker-from-scratch", "Volume 1. Build a broker that Kafka's own clients can use", "^vol.{nbsp}2^"),
-    THIN("small-broker", "Volume 2. The small broker, line by line", "^vol.{nbsp}1^");
+    THIN("small-broker", "Volume 1. Build a broker", "^vol.{nbsp}2^"),
+    LARGE("broker-from-scratch", "Volume 2. How Kafka does it", "^vol.{nbsp}1^");
 
     /** Only the thin volume has this page; the site doesn't. */
     static final Path THIN_PREFACE = Path.of("book", "parts", "viii-preface.adoc");
 
     private static final Path PROTOCOL = Path.of("book", "protocol.adoc");
     /** The pages that both volumes print, so that a reader can begin with the small broker. */
-    private static final Set<Path> IN_BOTH = inTheBook("parts/viii-opening.adoc", "before-you-start/1-kafka-as-its-user.adoc",
+    private static final Set<Path> IN_BOTH = inTheBook("before-you-start/1-kafka-as-its-user.adoc",
         "before-you-start/2-bytes-in-java.adoc", "glossary.adoc");
-    /** The references for instructors and tools, which are used at a computer, and the program that repeats Part VIII. */
+    /** The references for instructors and tools, which are used at a computer, and the program that repeats volume 1. */
     private static final Set<Path> IN_NEITHER =
         inTheBook("teaching.adoc", "grading.adoc", "jshell.adoc", "playground.adoc", "small-broker.adoc");
 
@@ -35,6 +35,10 @@ enum Volume {
     /** Returns the name without its extension. */
     String fileName() {
         return fileName;
+    }
+
+    String subtitle() {
+        return subtitle;
     }
 
     String title() {

@@ -27,7 +27,7 @@ class CourseTest {
         assertThat(outline.parts()).extracting(Course.Part::title)
             .isEqualTo(labs.parts().stream().map(part -> part.title()).toList());
         assertThat(outline.chapters()).extracting(Course.Chapter::folder)
-            .isEqualTo(labs.labs().stream().map(CourseLab::folder).toList());
+            .isEqualTo(labs.parts().stream().flatMap(part -> part.labs().stream()).map(CourseLab::folder).toList());
     }
 
     @Test
@@ -35,7 +35,7 @@ class CourseTest {
     void endsInProduction() throws IOException {
         assertThat(Sources.of(ROOT).pages()).map(Sources::slashes).doesNotHaveDuplicates()
             .containsSequence("book/parts/vii-questions.adoc", "book/take-it-to-work.adoc", "book/streams-in-production.adoc",
-                "book/parts/viii-opening.adoc");
+                "book/parts/ix-opening.adoc");
     }
 
     @Test

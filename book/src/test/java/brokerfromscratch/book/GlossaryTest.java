@@ -52,7 +52,7 @@ class GlossaryTest {
         var page = Glossary.onlyUsedIn(texts, Files.readString(ROOT.resolve(Glossary.PAGE)));
 
         assertThat(Glossary.of(page).terms()).containsOnlyKeys("acl", "zombie");
-        assertThat(page).contains("A denial wins. 31 (vol.{nbsp}1: 27)", "explain or use them");
+        assertThat(page).contains("A denial wins. 31 (vol.{nbsp}2: 27)", "explain or use them");
     }
 
     @Test

@@ -70,7 +70,7 @@ final class HostedMacros {
     private String file(String type, Path page) throws IOException {
         var path = ProgramFiles.fileOf(type);
         var file = CodeFile.read(sources.root().resolve(path));
-        var anchors = file.anchors().stream().map("[[%s]]"::formatted).collect(Collectors.joining());
+        var anchors = file.anchors().stream().map("[[%s]] "::formatted).collect(Collectors.joining());
         return "%slink:%s[`%s`], without its imports:\n\n%s"
             .formatted(anchors, Sources.linkTo(path, page), file.name(), java(file.code()));
     }

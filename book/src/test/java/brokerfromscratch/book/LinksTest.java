@@ -24,7 +24,8 @@ class LinksTest {
     @BeforeEach
     void outline() throws IOException {
         write("book/outline.adoc", """
-            == I. One partition on disk
+            [[i-one-partition]]
+            === One partition on disk
 
             [[chapter-02]]02 segments:: You append.
             [[chapter-03]]03 partition-log:: You roll.

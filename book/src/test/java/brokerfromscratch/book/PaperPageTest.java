@@ -21,9 +21,9 @@ class PaperPageTest {
     private static final Path OUTLINE = Path.of("book/outline.adoc");
     private static final Path JSHELL = Path.of("book/jshell.adoc");
     private static final Path GLOSSARY = Glossary.PAGE;
-    private static final Course COURSE = new Course(List.of(new Course.Part("II. A broker", List.of(
+    private static final Course COURSE = new Course(List.of(new Course.Part("ii", "A broker", List.of(
         new Course.Chapter("04", "wire", "You take frames."), new Course.Chapter("05", "produce", "You check."))),
-        new Course.Part("VIII. Your own", List.of(new Course.Chapter("31", "own-topics", "You listen.")))));
+        new Course.Part("viii", "Your own", List.of(new Course.Chapter("31", "own-topics", "You listen.")))));
 
     @TempDir
     private static Path root;
@@ -94,8 +94,8 @@ class PaperPageTest {
     void otherVolume() {
         var links = "xref:04-wire.adoc[04], xref:31-own-topics.adoc[31]";
 
-        assertThat(paper(WIRE, Volume.LARGE, links)).isEqualTo("xref:p-04-wire[04], 31^vol.{nbsp}2^\n");
-        assertThat(paper(OWN_TOPICS, Volume.THIN, links)).isEqualTo("04^vol.{nbsp}1^, xref:p-31-own-topics[31]\n");
+        assertThat(paper(WIRE, Volume.LARGE, links)).isEqualTo("xref:p-04-wire[04], 31^vol.{nbsp}1^\n");
+        assertThat(paper(OWN_TOPICS, Volume.THIN, links)).isEqualTo("04^vol.{nbsp}2^, xref:p-31-own-topics[31]\n");
         assertThat(paper(WIRE, Volume.ALL, links)).isEqualTo("xref:p-04-wire[04], xref:p-31-own-topics[31]\n");
     }
 

@@ -11,7 +11,7 @@ class PartPagesTest {
     @Test
     @DisplayName("has its opening page before its chapters, and its questions after them")
     void order() {
-        var part = new Course.Part("IV. A cluster", List.of(new Course.Chapter("13", "replication", "You copy.")));
+        var part = new Course.Part("iv", "A cluster", List.of(new Course.Chapter("13", "replication", "You copy.")));
 
         assertThat(Sources.pagesOf(part).map(Sources::slashes)).containsExactly("book/parts/iv-opening.adoc",
             "book/chapters/13-replication.adoc", "labs/13-replication/README.adoc", "book/parts/iv-questions.adoc");

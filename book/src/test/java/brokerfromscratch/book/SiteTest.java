@@ -45,6 +45,15 @@ class SiteTest {
     }
 
     @Test
+    @DisplayName("begins its menu and its list of decks with the course")
+    void courseComesFirst() throws IOException {
+        assertThat(Files.readString(SITE.resolve("index.html")).split("</nav>")[0]).containsSubsequence("Build a broker", ">31<",
+            ">38<", "12-word-count", "19-high-availability", "own-broker-on-kubernetes", "How Kafka does it", ">00<");
+        assertThat(Files.readString(SITE.resolve("slides/index.html"))).containsSubsequence("Build a broker", "scratch",
+            "scratch-2", "31-own-topics", "38-own-failures", "How Kafka does it", "storage", "00-event-loop");
+    }
+
+    @Test
     @DisplayName("has a solution for each challenge, which reaches the goal")
     void solutions() throws IOException {
         var challenges = Files.readString(SITE.resolve("playground.html")).split("id=\"challenge=");

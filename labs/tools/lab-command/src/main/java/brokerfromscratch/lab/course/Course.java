@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -31,7 +32,7 @@ public final class Course {
     private final List<LayerLab> layerLabs = new ArrayList<>();
     private final List<OwnBrokerLab> ownBrokerLabs = new ArrayList<>();
 
-    /** @param title as in "I. One partition on disk" */
+    /** @param title as in "One partition on disk" */
     public record Part(String title, List<CourseLab> labs) {}
 
     /** The key under which a lab is listed decides its kind. Its number does not matter. */
@@ -119,8 +120,9 @@ public final class Course {
         return isLeft ? Optional.empty() : Optional.of(first);
     }
 
+    /** Returns the parts in the book's order, which begins with the small broker. */
     public List<Part> parts() {
-        return List.copyOf(parts);
+        return parts.stream().sorted(Comparator.comparing(part -> !part.labs().equals(ownBrokerLabs))).toList();
     }
 
     public List<CourseLab> labs() {
@@ -167,22 +169,22 @@ public final class Course {
                 .formatted(OperatingSystem.labCommand(), forNewcomer(progress).isPresent() ? "--tasks" : recommended(progress))));
     }
 
-    /** Returns the lab to start when none is in progress. Part VIII follows a route. */
+    /** Returns the lab to start when none is in progress. The small broker follows a route. */
     public String recommended(Progress progress) {
         var onRoute = route(progress).flatMap(route -> firstOpen(route.labs(), "", progress).or(() -> afterRoute(progress))
             .or(() -> firstOpen(route.laterLabs(), "", progress)));
         return onRoute.or(() -> firstOpen(numbers(labs()), "", progress)).orElse(FIRST_LAB);
     }
 
-    /** Returns the first lab of Part VIII that is not finished. */
+    /** Returns the small broker's first lab that is not finished. */
     public Optional<String> afterRoute(Progress progress) {
         return firstOpen(numbers(ownBrokerLabs), "", progress);
     }
 
     /**
-     * Returns the next lab that is not finished: on the learner's route, or else in the order of the course. Part VIII is never
-     * interrupted. Empty if the route's end comes next: {@code done} has completed the route, the route offers it after its
-     * end, or only its finale is left.
+     * Returns the next lab that is not finished: on the learner's route, or else in the order of the course. The small broker
+     * is never interrupted. Empty if the route's end comes next: {@code done} has completed the route, the route offers it after
+     * its end, or only its finale is left.
      */
     public Optional<String> next(String done, Progress progress) {
         var own = numbers(ownBrokerLabs);

@@ -82,7 +82,7 @@ class RouteTest {
             {"current": "07", "labs": {"02": %s, "03": %1$s, "06": %1$s, "07": %1$s}}""".formatted(done));
 
         assertThat(course.next("07", learner.progress())).contains("08");
-        assertThat(learner.firstScreen()).contains("-> III. Consumers", "lab start 08");
+        assertThat(learner.firstScreen()).contains("-> Consumers", "lab start 08");
     }
 
     @Test

@@ -45,7 +45,7 @@ class WayTest {
         assertThat(course.firstScreen()).contains("1 of 6 evenings done");
 
         course.progress().routeChosen("all");
-        assertThat(course.firstScreen()).contains("-> I. One partition", "1 of 1 done").doesNotContain("finale");
+        assertThat(course.firstScreen()).contains("-> One partition", "1 of 1 done").doesNotContain("finale");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 
@@ -63,7 +63,7 @@ class WayTest {
         course.progress().started("02");
         new Milestones(course.progress()).checked(course.lab().file(), Map.of(1, true));
 
-        assertThat(course.overview()).contains("VII. Production",
+        assertThat(course.overview()).contains("Production",
             "-> 02 segments           30 min   1 of 3 steps", "a file that only grows",
             "You are in lab 02-segments. Next is step 2: Read.", "lab hint 02 2");
     }

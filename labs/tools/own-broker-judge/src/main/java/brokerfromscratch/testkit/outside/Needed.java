@@ -30,7 +30,7 @@ public record Needed(ApiKeys api, int lab, int lowest, int highest, List<Integer
 
     public static Needed of(ApiKeys api) {
         return ALL.stream().filter(each -> each.api == api).findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("Part VIII does not need " + api.name));
+            .orElseThrow(() -> new IllegalArgumentException("the small broker does not need " + api.name));
     }
 
     /** Returns the least that a broker must offer, such as "version 4" or "one of the versions 1 to 3". */
