@@ -1,4 +1,4 @@
-// Shows readers where they are in the sidebar, and lets them fold the steps of a lab and copy the pieces of the small broker.
+// Shows readers where they are in the sidebar, and lets them fold a lab's steps, choose a pace and copy the small broker's pieces.
 // Pages are complete without this script.
 'use strict';
 
@@ -61,6 +61,7 @@ function storedChoice(key, yes, no) {
 
 const foldingChoice = storedChoice('broker-from-scratch.steps', 'folded', 'unfolded');
 const guidedChoice = storedChoice('broker-from-scratch.guided', 'open', 'closed');
+const pacesChoice = storedChoice('broker-from-scratch.paces', 'all', 'tasks');
 
 /** @param {(hash: string) => void} reveal is called whenever the reader follows a link within the page */
 function onJump(reveal) {
@@ -114,6 +115,41 @@ function makeStepsFoldable() {
     for (const step of steps) fold(step, folded);
   });
   (document.querySelector('article .sidebarblock.lab') ?? document.querySelector('article h1'))?.after(all);
+  onJump(reveal);
+}
+
+/** Hides what only the other paces need, and adds the switch that shows it. A link into it shows it on this page only. */
+function addPaceSwitch() {
+  const otherPaces = 'details:is(.guided, .design)';
+  if (!document.querySelector(otherPaces)) return;
+  const label = document.createElement('label');
+  const box = document.createElement('input');
+
+  /** @param {boolean} shown */
+  const show = shown => {
+    box.checked = shown;
+    document.body.classList.toggle('one-pace', !shown);
+  };
+
+  /** @param {string} hash */
+  const reveal = hash => {
+    const target = targetOf(hash);
+    if (box.checked || !target?.closest(otherPaces)) return;
+    show(true);
+    target.scrollIntoView();
+  };
+
+  box.type = 'checkbox';
+  box.addEventListener('change', () => {
+    show(box.checked);
+    pacesChoice.remember(box.checked);
+    if (!box.checked) guidedChoice.remember(false);
+  });
+  label.className = 'paces';
+  label.append(box, 'Show the other paces: line by line, and your own design');
+  (document.querySelector('article .sidebarblock.lab') ?? document.querySelector('article h1'))?.after(label);
+  show(pacesChoice.isMade() || guidedChoice.isMade());      // a reader who keeps the guided ways open follows them
+  reveal(location.hash);
   onJump(reveal);
 }
 
@@ -175,6 +211,7 @@ function addCopyButtons() {
 }
 
 makeStepsFoldable();
+addPaceSwitch();
 openGuidedWays();
 addCopyButtons();
 showCurrentPage();

@@ -79,7 +79,8 @@ final class PieceBlocks extends SmallBrokerMacro {
     }
 
     private static String caption(PieceListing listing) {
-        return "<figcaption class=\"title\">" + withCode(listing.heading()) + "</figcaption>\n";
+        return "<figcaption class=\"title\"><span class=\"piece-number\">" + listing.number() + "</span>"
+            + withCode(listing.fileAndPlace()) + "</figcaption>\n";
     }
 
     private String change(PieceListing listing) {

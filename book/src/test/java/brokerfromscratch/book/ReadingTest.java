@@ -101,8 +101,22 @@ class ReadingTest {
     }
 
     @Test
+    @DisplayName("shows one pace until the reader asks for the others, and remembers that")
+    void paces() {
+        var ofOtherPaces = ".guided, .design, .your-turn :is(.piece-number, .copies .copy), .lab th:nth-child(4)";
+        assertThat(browser.open(CHAPTER_31, ofOtherPaces)).hasSizeGreaterThan(8).noneMatch(WebElement::isDisplayed);
+
+        browser.open(CHAPTER_38, ".paces input").get(0).sendKeys(Keys.SPACE);
+        assertThat(browser.open(CHAPTER_31, ofOtherPaces)).allMatch(WebElement::isDisplayed);
+
+        browser.open(CHAPTER_38, ".paces input").get(0).sendKeys(Keys.SPACE);
+        assertThat(browser.open(CHAPTER_31, ofOtherPaces)).noneMatch(WebElement::isDisplayed);
+    }
+
+    @Test
     @DisplayName("remembers that the reader has opened a guided way, and fits all pieces into its width")
     void guidedChoice() {
+        browser.open(CHAPTER_38, ".paces input").get(0).sendKeys(Keys.SPACE);
         browser.open(CHAPTER_31, ".guided:not([open]) > summary").get(0).sendKeys(Keys.ENTER);
         browser.open(CHAPTER_02, "h1");
 
@@ -116,7 +130,7 @@ class ReadingTest {
     void copying() {
         var piece = Pieces.read(Path.of(System.getProperty("book.root"), PieceBlocks.MODULE)).named(31, "listen");
         var buttons = browser.open(CHAPTER_31, "#piece-listen .copy");
-        browser.run("document.querySelector('.guided').open = true");
+        browser.run("document.querySelector('.paces').click(); document.querySelector('.guided').open = true");
         browser.run("window.copied = []; navigator.clipboard.writeText = async text => copied.push(text)");
 
         buttons.forEach(button -> button.sendKeys(Keys.ENTER));
