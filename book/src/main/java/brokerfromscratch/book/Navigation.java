@@ -35,9 +35,15 @@ final class Navigation {
         var front = inOrder.subList(0, inOrder.indexOf(pages.get(Sources.OUTLINE)) + 1);
         var isInIntroduction = sources.beforeYouStart().contains(here.source());
         var appendices = sources.appendices().stream().map(pages::get);
-        return list(front, here) + fold("Before you start", list(introductions, here), isInIntroduction)
+        return withoutSections(front, here) + fold("Before you start", list(introductions, here), isInIntroduction)
             + firstVolume(here) + secondVolume(here, front.stream().map(Page::source).anyMatch(here.source()::equals))
             + titled("At the back", Stream.concat(appendices, Stream.of(manuals)).toList(), here);
+    }
+
+    /** The sections of a page at the front would push the first volume out of sight. */
+    private static String withoutSections(List<Page> some, Page here) {
+        return some.stream().map(page -> "<li>" + link(page, page.title(), here) + "</li>\n")
+            .collect(Collectors.joining("", "<ul>\n", "</ul>\n"));
     }
 
     /** The course is never folded. Two of the subjects that follow it are chapters of the second volume. */
@@ -100,7 +106,7 @@ final class Navigation {
         var written = Sources.chapterAndLab(chapter).map(pages::get).toList();
         var page = written.get(0);
         var lab = written.get(1);
-        var minutes = sources.minutesOfLab(chapter).map("<span class=\"lab\">lab, %s min</span>"::formatted).orElse("");
+        var minutes = sources.minutesOfLab(chapter).map("<span class=\"lab\">%s min</span>"::formatted).orElse("");
         var entry = page == null ? outline(chapter, here) : link(page, page.title().replaceFirst("^\\d\\d ", ""), here);
         return "<li><span class=\"number\">%s</span>%s%s%s</li>\n".formatted(chapter.number(), entry,
             lab == null ? minutes : link(lab, "lab", here), sections(page, here) + sections(lab, here));
