@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 
 /** Runs the proofs of labs 31 to 38. */
 @Command(name = "stages", description = {
-    "Proves labs 31 to 38: their texts agree, our broker fails a lab before it, compiles wherever the book runs it,",
-    "and passes each step's checks as it is after that step, and each mistake is caught.",
+    "Proves that the parts of labs 31 to 38 agree: texts, pieces, checks and mistakes.",
+    "Our broker must fail a lab before it, compile wherever the book runs it, and pass each step's checks after that step.",
     "The exit code is 1 if a proof fails."})
 public final class StagesCommand implements AuthorTool {
     private enum Part { texts, pieces, before, after, moment, tasks, stubs, alternatives, mistake, mistakes, exam }
