@@ -77,7 +77,7 @@ final class ChallengeBlocks extends BlockMacroProcessor {
     }
 
     /** The chapters have the solutions, so the list of all does not repeat them. */
-    static List<String> goals() {
+    private static List<String> goals() {
         return Challenges.ALL.stream().filter(Challenge::hasGoal).map(each -> ". *%s.* %s (%s)".formatted(each.title(),
             each.goal(), each.name().equals("first-kill") ? "first page" : "chapter " + each.chapter().substring(0, 2))).toList();
     }

@@ -3,6 +3,7 @@ package brokerfromscratch.book;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.playground.game.Challenge;
 import brokerfromscratch.playground.game.Solution;
+import brokerfromscratch.recording.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -59,7 +60,9 @@ final class HostedMacros {
 
     private String piece(int lab, String name) {
         var listing = PieceListing.of(pieces, pieces.named(lab, name), false);
-        return "[#piece-%s]\n.%s\n%s".formatted(name, listing.fileAndPlace(), java(listing.piece().added()));
+        var removed = listing.piece().removed();
+        var replaced = String.join("", removed).isBlank() ? "" : "\n.It replaces these lines\n" + java(removed);
+        return "[#piece-%s]\n.%s\n%s".formatted(name, listing.fileAndPlace(), java(listing.piece().added())) + replaced;
     }
 
     private String method(String type, String method, int lab) {
@@ -79,16 +82,24 @@ final class HostedMacros {
         return "[source,java]\n----\n" + String.join("\n", code).stripTrailing().stripIndent().strip() + "\n----\n";
     }
 
-    /** Shows the last still of the first run, which is how the story ends before any fix. */
     private String recording(String name, String rule, Path page) {
         var recording = Recordings.recorded(name, rule);
-        var run = recording.runs().get(0);
+        var text = new StringBuilder("[#recording-" + name + "]\n");
+        var number = rule == null ? 1 : Integer.parseInt(rule);
+        for (var run : recording.runs()) {
+            text.append(run(recording, run, name + "-" + number++));
+        }
+        return text + onTheSite("plays this recording", page);
+    }
+
+    /** Shows a run's last still, and below it all its steps in words. */
+    private String run(Recording recording, Recording.Run run, String fileName) {
         int step = recording.stills(run).stream().reduce(0, Math::max);
         var still = run.steps().get(step);
-        var title = recording.title() + (run.rule().isEmpty() ? "" : " (" + run.rule() + ")");
-        return "[#recording-%s]\n.%s, step %d: %s\nimage::%s[\"%s\"]\n\n%s".formatted(name, title, step + 1,
-            still.sentence(), pictures.still(rule == null ? name : name + "-" + rule, run.svg(step)),
-            String.join(". ", still.scene().facts()), onTheSite("plays all steps of this recording", page));
+        var title = recording.title() + (run.rule().isEmpty() ? "" : ". " + run.rule());
+        var steps = run.steps().stream().map(each -> ". " + each.sentence() + "\n").collect(Collectors.joining());
+        return ".%s, step %d: %s\nimage::%s[\"%s\"]\n\n[%%collapsible]\n.All steps of this run\n====\n%s====\n\n".formatted(title,
+            step + 1, still.sentence(), pictures.still(fileName, run.svg(step)), String.join(". ", still.scene().facts()), steps);
     }
 
     private String challenges(String names, Path page) {
@@ -96,17 +107,25 @@ final class HostedMacros {
         var shown = switch (names) {
             case "first-kill" -> "image::%s[\"The leader is killed, and another broker takes over\"]\n"
                 .formatted(Sources.slashes(Pictures.FOLDER.relativize(FIRST_KILL)));
-            case "all" -> String.join("\n", ChallengeBlocks.goals()) + "\n";
+            case "all" -> challenges.stream().filter(Challenge::hasGoal).map(each -> withLink(each, page))
+                .collect(Collectors.joining());
             default -> challenges.stream().map(this::withFoldedSolution).collect(Collectors.joining("\n"));
         };
         var them = challenges.size() == 1 ? "this challenge" : "these challenges";
         return shown + "\n" + onTheSite("lets you play " + them, page);
     }
 
+    private static String withLink(Challenge challenge, Path page) {
+        var chapter = Sources.linkTo(Path.of("book", "chapters", challenge.chapter() + ".adoc"), page);
+        return ". *%s.* %s (xref:%s[chapter %.2s])\n"
+            .formatted(challenge.title(), challenge.goal(), chapter, challenge.chapter());
+    }
+
     private String withFoldedSolution(Challenge challenge) {
         var solution = solutions.computeIfAbsent(challenge.name(), name -> Solution.of(challenge));
-        return "*Challenge: %s* %s\n\n[%%collapsible]\n.A solution\n====\nThe moves: %s.\n\n%s\n====\n"
-            .formatted(challenge.goal(), challenge.opening(), solution.moves(), solution.lesson());
+        var steps = solution.recording().runs().get(0).steps().stream().skip(1).map(Recording.Step::sentence);
+        return "*Challenge: %s* %s\n\n[%%collapsible]\n.A solution\n====\n*The moves:* %s.\n\n%s\n\n%s\n====\n".formatted(
+            challenge.goal(), challenge.opening(), solution.moves(), steps.collect(Collectors.joining(" ")), solution.lesson());
     }
 
     /** Prose exists only once, so a passage from another page becomes a link. */

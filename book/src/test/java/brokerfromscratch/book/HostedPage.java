@@ -58,7 +58,7 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         return text.contains("\nimage::") ? text.replaceFirst("(?m)^= .*\n", "$0" + line) : text;
     }
 
-    /** Links the next page, unless the box with the routes does. A manual has neither. */
+    /** Returns the site's box with the routes, and a link to the next page. A manual has neither. */
     private String wayOn(Path page) throws IOException {
         var pages = sources.pages();
         if (!pages.contains(page)) {
@@ -66,9 +66,8 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         }
         var routes = new Signposts(sources.root()).after(page);
         var next = pages.stream().skip(pages.indexOf(page) + 1L).findFirst()
-            .filter(each -> !routes.contains(Sources.linkTo(each, page)))
-            .map(each -> " · Next page: xref:%s[%s]".formatted(Sources.linkTo(each, page), sources.titleOf(each)));
-        return StandIns.added("\n'''\n\nxref:%s[All chapters]%s%s"
-            .formatted(Sources.linkTo(Sources.OUTLINE, page), next.orElse(""), routes.isEmpty() ? "\n" : routes));
+            .map(each -> " · Next in the book's order: xref:%s[%s]".formatted(Sources.linkTo(each, page), sources.titleOf(each)));
+        return StandIns.added("\n'''%s\nxref:%s[All chapters]%s\n"
+            .formatted(routes.isEmpty() ? "\n" : routes, Sources.linkTo(Sources.OUTLINE, page), next.orElse("")));
     }
 }
