@@ -3,6 +3,7 @@ package brokerfromscratch.book;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A task of the small broker as its chapter poses it: the box "Your turn", and the two folds after it. All texts are AsciiDoc.
@@ -22,6 +23,12 @@ record TaskBox(String name, int step, String title, List<String> blocks, String 
     static List<TaskBox> allIn(String chapter) {
         return BOX.matcher(chapter).results().map(box -> new TaskBox(box.group(1), stepAt(chapter, box.start()), box.group(2),
             BLOCK.matcher(box.group(3)).results().map(MatchResult::group).toList(), box.group(4), box.group(5))).toList();
+    }
+
+    /** Returns the goal, which is the paragraph before the list of requirements, and all blocks after it. */
+    List<String> afterStory() {
+        var list = IntStream.range(1, blocks.size()).filter(index -> blocks.get(index).startsWith("* ")).findFirst().orElse(1);
+        return blocks.subList(list - 1, blocks.size());
     }
 
     private static int stepAt(String chapter, int position) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Makes the slide that a line {@code task::vote[]} in a deck stands for, which stays up while the room works. Its goal comes
@@ -20,24 +19,22 @@ import java.util.stream.IntStream;
  */
 record TaskSlides(Path root, String name) {
     private static final Pattern LINE = Pattern.compile("(?m)^task::(.*)$");
-    private static final Pattern ARGUMENTS = Pattern.compile("([\\w-]+)\\[(?:omit=([\\d+]+),?)?(?:weight=([1-9]\\d?))?]\\s*");
+    /** Older decks have {@code omit=1+2}. It is ignored, because only the box can tell its story from its requirements. */
+    private static final Pattern ARGUMENTS = Pattern.compile("([\\w-]+)\\[(?:omit=[\\d+]+,?)?(?:weight=([1-9]\\d?))?]\\s*");
     /** The slide has a place of its own for the command, so this sentence and the rest of its paragraph are left out. */
     private static final Pattern HOW_TO_TEST = Pattern.compile("(?:(?:Test|Check) your answer with )?`\\./lab check .*");
     private static final Pattern LINK = Pattern.compile("xref:\\S+?\\[(.*?)]|<<[\\w-]+,(.*?)>>");
-    private static final String CATCHING_UP = "A pair without the previous task types our answer to it, "
-        + "because `./lab start --ours` would fill in this one, too. ";
+    /** What fits across a slide at the size of a stub's code. */
+    private static final int COLUMNS = 84;
 
-    /**
-     * @param omitted the blocks of the box, counted from 1, that the slide leaves to the slides before it
-     * @param minutes its share of the step's {@code taskMinutes}
-     */
-    record Task(TaskBox box, List<String> omitted, int minutes, boolean beginsStep) {
+    /** @param minutes its share of the step's {@code taskMinutes} */
+    record Task(TaskBox box, int minutes) {
         String id() {
             return "task-" + box.name();
         }
     }
 
-    private record Line(TaskBox box, List<String> omitted, int weight) {}
+    private record Line(TaskBox box, int weight) {}
 
     /** Returns what the deck's lines with {@code task::} stand for, in their order. */
     List<Task> in(String deck) throws IOException {
@@ -51,7 +48,7 @@ record TaskSlides(Path root, String name) {
             var perWeight = (double) taskMinutes(step) / weightIn(step, lines);
             // Rounding both ends makes the shares add up to the step's minutes.
             var minutes = Math.round(perWeight * (before + line.weight)) - Math.round(perWeight * before);
-            tasks.add(new Task(line.box, line.omitted, (int) minutes, before == 0));
+            tasks.add(new Task(line.box, (int) minutes));
         }
         return tasks;
     }
@@ -64,9 +61,8 @@ record TaskSlides(Path root, String name) {
         var arguments = ARGUMENTS.matcher(line.group(1));
         var box = boxes.stream().filter(each -> arguments.matches() && each.name().equals(arguments.group(1))).findFirst()
             .orElseThrow(() -> new IllegalArgumentException(
-                "`%s` must name a task of lab %s, as in `task::NAME[omit=1+2,weight=3]`".formatted(line.group(), name)));
-        return new Line(box, arguments.group(2) == null ? List.of() : List.of(arguments.group(2).split("\\+")),
-            arguments.group(3) == null ? 1 : Integer.parseInt(arguments.group(3)));
+                "`%s` must name a task of lab %s, as in `task::NAME[weight=3]`".formatted(line.group(), name)));
+        return new Line(box, arguments.group(2) == null ? 1 : Integer.parseInt(arguments.group(2)));
     }
 
     private static int weightIn(int step, List<Line> lines) {
@@ -89,60 +85,56 @@ record TaskSlides(Path root, String name) {
         for (var task : shown) {
             var piece = stubs.named(Integer.parseInt(name.substring(0, 2)), task.box.name());
             var file = Files.createDirectories(work).resolve(name + "-" + task.id() + ".adoc");
-            text = Sources.withInclude(text, LINE, Files.writeString(file, slide(task, piece, stubs)));
+            text = Sources.withInclude(text, LINE, Files.writeString(file, slide(task, piece)));
         }
         return text;
     }
 
-    private static String slide(Task task, Piece stub, Pieces all) {
+    private static String slide(Task task, Piece stub) {
         var title = task.box.title();
-        var start = stub.equals(all.tasks().get(0)) ? "[.first]`./lab start --tasks` [.files]#then write"
-            : task.beginsStep ? "[.first]`./lab start` [.files]#then write" : "[.files]#You already have the stub: write";
         return """
             [.step.task#%s]
             == Your turn: %s
 
             [.now]
-            *%d minutes* %s `%s`#
+            *%d minutes* [.first]`./lab start %s` [.files]#in `%s`#
 
             %s
-            [source.stub,java]
-            .`%s`; chapter %d, step %d explains the code around it
-            ----
-            %s
-            ----
-
             [.commands]
             %s
 
             [.notes]
             --
-            %d minute. Leave this slide up while they work. %sThe chapter's hint, for a pair that is stuck:
+            %d minute. Leave this slide up while they work. Its first command is safe for every pair: it fills in only \
+            earlier tasks that don't pass. The chapter's hint, for a pair that is stuck:
 
             %s--
 
-            """.formatted(task.id(), title.substring(0, 1).toLowerCase() + title.substring(1), task.minutes, start,
-            stub.task().method(), goal(task), stub.file(), stub.lab(), stub.step(),
-            String.join("\n", stub.added()).stripTrailing().stripIndent().strip(), commands(task, stub, all),
-            Timing.STEP_MINUTES, task.beginsStep ? "" : CATCHING_UP, withoutLinks(task.box.hint()));
+            """.formatted(task.id(), title.substring(0, 1).toLowerCase() + title.substring(1), task.minutes,
+            stub.task().method(), stub.file(), content(task.box, stub), commands(stub), Timing.STEP_MINUTES,
+            withoutLinks(task.box.hint()));
     }
 
-    private static String goal(Task task) {
-        var blocks = task.box.blocks();
-        return IntStream.range(0, blocks.size()).filter(index -> !task.omitted.contains(String.valueOf(index + 1)))
-            .mapToObj(blocks::get).filter(block -> !block.startsWith("piece::"))
-            .map(block -> withoutLinks(HOW_TO_TEST.matcher(block).replaceAll(""))).collect(Collectors.joining("\n"));
+    private static String content(TaskBox box, Piece stub) {
+        return box.afterStory().stream()
+            .map(block -> block.startsWith("piece::") ? listing(stub) : withoutLinks(HOW_TO_TEST.matcher(block).replaceAll("")))
+            .collect(Collectors.joining("\n"));
+    }
+
+    /** Leaves out the stub's comments, which repeat the slide, and breaks a long signature before its parameters. */
+    private static String listing(Piece stub) {
+        return String.join("\n", stub.added()).stripTrailing().stripIndent().lines()
+            .filter(line -> !line.matches("\\s*([/*].*)?"))
+            .map(line -> line.length() > COLUMNS ? line.replaceFirst("\\(", "(\n        ") : line)
+            .collect(Collectors.joining("\n", "[source.stub,java]\n----\n", "\n----\n"));
     }
 
     private static String withoutLinks(String text) {
         return LINK.matcher(text).replaceAll("$1$2");
     }
 
-    /** Catching up brings all stubs of a step, so only its first task offers that. Without a step, it also sets the pace. */
-    private static String commands(Task task, Piece stub, Pieces all) {
-        var beginsLab = all.tasks().stream().noneMatch(other -> other.lab() == stub.lab() && other.step() < stub.step());
-        var behind = " · *Behind?* `./lab start %d %s--tasks --ours`".formatted(stub.lab(), beginsLab ? "" : stub.step() + " ");
-        return "*Verdict:* `./lab check %d %d --rules` · *Stuck?* `./lab hint`".formatted(stub.lab(), stub.step())
-            + (task.beginsStep ? behind : "");
+    private static String commands(Piece stub) {
+        return "*Verdict:* `./lab check %1$d %2$d --rules` · *Stuck?* `./lab hint`, or chapter %1$d, step %2$d"
+            .formatted(stub.lab(), stub.step());
     }
 }

@@ -31,14 +31,29 @@ class TaskSlidesTest {
     void slide(@TempDir Path work) throws IOException {
         var box = ELECTION.boxes().get(2);
         var minutes = LabSteps.of(ROOT, ELECTION.name()).get(2).get("taskMinutes");
-        var deck = ELECTION.includedIn("= A\n\ntask::recent-majority[omit=1]\n", work, problems);
+        var deck = ELECTION.includedIn("= A\n\ntask::recent-majority[omit=1+2]\n", work, problems);
 
         assertThat(deck).hasLineCount(3).contains("include::");
         assertThat(work.resolve("36-own-election-task-recent-majority.adoc")).content().doesNotContain(box.blocks().get(0))
-            .containsSubsequence("*" + minutes + " minutes*", "`./lab start`", box.blocks().get(1), "boolean hasMajority() {",
-                "Your turn: hasMajority", "`./lab check 36 3 --rules`", "`./lab start 36 3 --tasks --ours`", "[.notes]",
-                box.hint());
+            .containsSubsequence("*" + minutes + " minutes*", "`./lab start hasMajority`", box.blocks().get(1),
+                "boolean hasMajority() {", "Your turn: hasMajority", "`./lab check 36 3 --rules`", "[.notes]", box.hint());
         assertThat(problems.all()).singleElement().asString().contains("for each of [check-timer, vote, recent-majority]");
+    }
+
+    @Test
+    @DisplayName("shows every requirement that its box lists, but not the story")
+    void requirements(@TempDir Path work) throws IOException {
+        for (var deck : Deck.all(ROOT).stream().filter(Deck::isOfSmallBroker).toList()) {
+            var slides = new TaskSlides(ROOT, deck.name());
+            slides.includedIn(deck.text(), work, problems);
+            for (var box : slides.boxes()) {
+                var lists = box.blocks().stream().filter(block -> block.startsWith("* ")).toList();
+
+                assertThat(lists).as(box.name()).hasSize(1);
+                assertThat(work.resolve(deck.name() + "-task-" + box.name() + ".adoc")).content().contains(lists)
+                    .doesNotContain(box.blocks().get(0), "--ours");
+            }
+        }
     }
 
     @Test
@@ -47,7 +62,6 @@ class TaskSlidesTest {
         var minutes = (int) LabSteps.of(ROOT, ELECTION.name()).get(1).get("taskMinutes");
         var tasks = ELECTION.in("task::check-timer[weight=6]\n\ntask::vote[]\n");
 
-        assertThat(tasks).map(TaskSlides.Task::beginsStep).containsExactly(true, false);
         assertThat(tasks).map(TaskSlides.Task::minutes)
             .containsExactly(Math.round(minutes * 6 / 7f), minutes - Math.round(minutes * 6 / 7f));
     }

@@ -66,8 +66,8 @@ class WorkshopPageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"scratch-2", "scratch-3", "32-own-records-solutions", "35-own-groups-solutions"})
-    @DisplayName("fits each slide with a task, too, although its text and code come from the chapter")
+    @CsvSource({"scratch", "scratch-2", "scratch-3", "32-own-records-solutions", "35-own-groups-solutions"})
+    @DisplayName("fits each slide, and a task in large type, although its text and code come from the chapter")
     void tasksFit(String name) {
         browser.open(DECKS.resolve(name + ".html"), "body");
         browser.awaitText(".ready .present h1", "");
@@ -75,8 +75,9 @@ class WorkshopPageTest {
         assertThat(browser.run("""
             return Reveal.getSlides().filter((slide, index) => {
               Reveal.slide(index);
-              return slide.scrollHeight > 720;
-            }).map(slide => slide.id).join(' ')""")).as("the slides that overflow").isEqualTo("");
+              const sizes = [...slide.querySelectorAll('.task li, .task pre')].map(part => getComputedStyle(part).fontSize);
+              return slide.scrollHeight > 720 || sizes.some(size => parseFloat(size) < 24);
+            }).map(slide => slide.id).join(' ')""")).as("the slides that overflow or shrink").isEqualTo("");
         assertThat(browser.texts(".task .stub")).isNotEmpty().allMatch(stub -> stub.contains("Your turn: "));
     }
 
