@@ -41,8 +41,8 @@ class ScratchDaysTest {
     @Test
     @DisplayName("let a pair that missed a day join at that day's first lab")
     void joining() {
-        assertThat(TEXT).containsSubsequence("task::is-enough", "`./lab start 34 --tasks --ours`", "task::fetch-one",
-            "task::recent-majority", "`./lab start 37 --tasks --ours`", "task::fits");
+        assertThat(TEXT).containsSubsequence("task::is-enough", "`./lab start fetchOne`", "task::fetch-one",
+            "task::recent-majority", "`./lab start fits`", "task::fits");
     }
 
     @Test
@@ -50,7 +50,7 @@ class ScratchDaysTest {
     void commands() {
         assertThat(Pattern.compile("`\\./lab check (\\d\\d)`").matcher(TEXT).results()).map(check -> check.group(1))
             .containsExactly("38");
-        assertThat(TEXT).contains("`./lab check 38 --exam`").doesNotContainPattern("lab start \\d[\\d ]*--ours");
+        assertThat(TEXT).contains("`./lab check 38 --exam`").doesNotContainPattern("lab start [\\d ]*--ours");
     }
 
     @Test

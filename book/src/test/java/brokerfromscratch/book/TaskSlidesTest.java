@@ -97,9 +97,11 @@ class TaskSlidesTest {
         for (var deck : Deck.all(ROOT).stream().filter(Deck::isOfSmallBroker).toList()) {
             var boxes = new TaskSlides(ROOT, deck.name()).boxes();
             var isInLastStep = boxes.get(boxes.size() - 1).step() == LabSteps.of(ROOT, deck.name()).size();
+            var start = "`./lab start " + deck.number();
 
             assertThat(deck.slides()).filteredOn(slide -> slide.id().equals("moment")).map(Slide::source).singleElement()
-                .asString().contains("[.command]\n" + (isInLastStep ? "" : "`./lab start` and then ") + "`./lab check");
+                .asString().contains("[.command]\n" + (isInLastStep ? "" : start + "` and then ") + "`./lab check",
+                    start + " --tasks --ours`");
         }
     }
 
