@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.lab.EditorText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ record Deck(Path root, Path file, String text) {
     }
 
     static Deck read(Path root, Path file) throws IOException {
-        return new Deck(root, file, Files.readString(root.resolve(file)).replace("\r\n", "\n"));
+        return new Deck(root, file, EditorText.decoded(Files.readAllBytes(root.resolve(file))).replace("\r\n", "\n"));
     }
 
     /** Returns the decks of the chapters, and then those from which only workshops take slides. */

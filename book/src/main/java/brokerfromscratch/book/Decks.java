@@ -3,7 +3,9 @@ package brokerfromscratch.book;
 import brokerfromscratch.brokers.machine.Stamp;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ final class Decks {
     private final Path target;
     private final TitleSlide titles;
     private final Problems problems = new Problems();
+    private final Map<Deck, List<String>> faults = new LinkedHashMap<>();
 
     private Decks(Path root, Path target) throws IOException {
         this.root = root;
@@ -67,22 +70,43 @@ final class Decks {
     private void make(Path folder) throws IOException {
         var decks = Deck.all(root);
         var printed = printed(decks);
-        var workshops = Workshop.all(root, problems);
+        decks.stream().filter(Deck::isOfChapter).map(faults::get).forEach(problems::addAll);
         problems.exitIfAny();
 
-        var pages = new LinkedHashMap<String, String>();
-        workshops.forEach(workshop -> pages.put(workshop.name(), new WorkshopDeck(workshop, printed, titles).html()));
-        for (var deck : decks.stream().filter(Deck::isOfChapter).map(Deck::name).toList()) {
-            pages.put(deck, Solutions.removedFrom(printed.get(deck)));
-            pages.put(deck + "-solutions", printed.get(deck));
-        }
-
         Trees.delete(folder);
-        new DeckIndex(root, workshops, true).writeTo(folder);
-        for (var page : pages.entrySet()) {
-            Files.writeString(folder.resolve(page.getKey() + ".html"), page.getValue());
+        Files.createDirectories(folder);
+        for (var deck : decks.stream().filter(Deck::isOfChapter).map(Deck::name).toList()) {
+            Files.writeString(folder.resolve(deck + ".html"), Solutions.removedFrom(printed.get(deck)));
+            Files.writeString(folder.resolve(deck + "-solutions.html"), printed.get(deck));
         }
+        new DeckIndex(root, writeWorkshops(printed, folder), true).writeTo(folder);
         copyThemeTo(folder);
+    }
+
+    /** Returns the workshops that got a deck. Each one's faults and warnings go into a file that {@code lab slides} prints. */
+    private List<Workshop> writeWorkshops(Map<String, String> printed, Path folder) throws IOException {
+        var written = new ArrayList<Workshop>();
+        for (var name : Workshop.names(root)) {
+            var own = new Problems();
+            var workshop = Workshop.read(root, name, own);
+            var ofSlides = workshop.map(this::faultsInSlidesOf).orElse(List.of());
+            if (workshop.isPresent() && ofSlides.isEmpty()) {
+                Files.writeString(folder.resolve(name + ".html"), new WorkshopDeck(workshop.get(), printed, titles).html());
+                written.add(workshop.get());
+            }
+            own.addAll(ofSlides);
+            if (!own.all().isEmpty()) {
+                own.all().forEach(System.err::println);
+                Files.write(folder.resolve(name + ".problems.txt"), own.all());
+            }
+        }
+        return written;
+    }
+
+    private List<String> faultsInSlidesOf(Workshop workshop) {
+        var used = workshop.slides().stream().map(Deck.Slide::deck).toList();
+        return faults.keySet().stream().filter(deck -> used.contains(deck) || deck.name().equals(WorkshopDeck.FRAME))
+            .flatMap(deck -> faults.get(deck).stream()).toList();
     }
 
     private void copyThemeTo(Path folder) throws IOException {
@@ -94,7 +118,7 @@ final class Decks {
         ChallengeBlocks.copyFilesTo(root, folder);
     }
 
-    /** Returns the HTML of each deck with its solutions, by name. */
+    /** Returns the HTML of each deck with its solutions, by name, and notes its {@link #faults}. */
     private Map<String, String> printed(List<Deck> decks) throws IOException {
         var pictures = target.resolve("pictures");
         Pictures.copy(Sources.of(root), pictures);
@@ -106,9 +130,10 @@ final class Decks {
                     var slides = Listings.withPrompts(press.deck(root.resolve(deck.file()), checkedText(deck), ATTRIBUTES));
                     var html = Timing.forTheClock(withAnswersOnKeys(titles.in(slides, deck)));
                     printed.put(deck.name(), html.replace("</body>", SCRIPTS + "</body>"));
-                } catch (IllegalArgumentException e) {
+                } catch (IllegalArgumentException | NoSuchFileException e) {
                     problems.add(Sources.slashes(deck.file()), e.getMessage());
                 }
+                faults.put(deck, problems.take());
             }
         }
         return printed;

@@ -16,6 +16,17 @@ final class Problems {
         return List.copyOf(problems);
     }
 
+    /** Returns the problems so far, and forgets them. */
+    List<String> take() {
+        var taken = all();
+        problems.clear();
+        return taken;
+    }
+
+    void addAll(List<String> taken) {
+        problems.addAll(taken);
+    }
+
     /** Ends the program with exit code 1 if there are any. */
     void exitIfAny() {
         if (!problems.isEmpty()) {

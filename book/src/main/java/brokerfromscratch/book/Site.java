@@ -48,9 +48,7 @@ final class Site {
         if (PlaygroundEngine.isCompiled()) {
             Trees.copy(Decks.build(root, root.resolve("slides/target")), folder);
         } else {
-            var problems = new Problems();
-            new DeckIndex(root, Workshop.all(root, problems), false).writeTo(folder);
-            problems.exitIfAny();
+            new DeckIndex(root, Workshop.all(root, new Problems()), false).writeTo(folder);      // `lab slides` reports them
         }
     }
 

@@ -1,6 +1,7 @@
 package brokerfromscratch.book;
 
 import brokerfromscratch.book.Workshop.Part;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,12 @@ final class Timetables extends BlockMacroProcessor {
 
     @Override
     public StructuralNode process(StructuralNode parent, String name, Map<String, Object> attributes) {
-        Workshop.read(root, name, problems).ifPresent(workshop -> parseContent(parent, table(workshop)));
+        if (!Files.exists(root.resolve("slides/workshops/" + name + ".yaml"))) {
+            problems.add("slides/workshops/" + name + ".yaml", "a page shows its timetable, but the file is missing");
+        }
+        // The decks are built after the book, so a faulty workshop must not stop it.
+        parseContent(parent, Workshop.read(root, name, new Problems()).map(Timetables::table)
+            .orElse(List.of("This timetable can't be shown; `./lab slides " + name + "` says why.")));
         return null;
     }
 

@@ -1,6 +1,7 @@
 package brokerfromscratch.book;
 
 import brokerfromscratch.book.Deck.Slide;
+import brokerfromscratch.lab.EditorText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
 
@@ -17,10 +19,12 @@ import org.yaml.snakeyaml.error.YAMLException;
  * A half day or a day, from {@code slides/workshops/NAME.yaml}: the source of its deck and of its timetable. It only names
  * slides, so their minutes come from their notes and from the labs.
  *
- * @param minutes the length of the day without lunch. At least a tenth of it must be spare
- * @param lessons what the last slide asks the room to remember
+ * @param minutes  the length of the day without lunch. At least a tenth of it should be spare
+ * @param lessons  what the last slide asks the room to remember
+ * @param warnings about faults that a change to our slides can cause, and that therefore don't stop an instructor's deck
  */
-record Workshop(String name, String title, String kind, int minutes, List<Part> parts, String farewell, List<String> lessons) {
+record Workshop(String name, String title, String kind, int minutes, List<Part> parts, String farewell, List<String> lessons,
+        List<String> warnings) {
     static final LocalTime START = LocalTime.of(9, 0);
     static final int WELCOME_MINUTES = 4;
     static final int PLAN_MINUTES = 1;
@@ -34,45 +38,58 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
             return slides.isEmpty();
         }
 
+        Part plus(int more) {
+            return new Part(title, minutes + more, slides);
+        }
+
         int work() {
             return slides.stream().mapToInt(Slide::work).sum();
         }
     }
 
-    /** Returns all workshops that have no problem. */
-    static List<Workshop> all(Path root, Problems problems) throws IOException {
-        var workshops = new ArrayList<Workshop>();
+    static List<String> names(Path root) throws IOException {
         try (var files = Files.list(root.resolve("slides/workshops"))) {
-            files.map(file -> file.getFileName().toString()).filter(file -> file.endsWith(".yaml")).sorted()
-                .forEach(file -> read(root, file.replaceFirst("\\.yaml$", ""), problems).ifPresent(workshops::add));
+            return files.map(file -> file.getFileName().toString()).filter(file -> file.endsWith(".yaml")).sorted()
+                .map(file -> file.replaceFirst("\\.yaml$", "")).toList();
         }
-        return workshops;
     }
 
+    /** Returns all workshops that can be read. */
+    static List<Workshop> all(Path root, Problems problems) throws IOException {
+        return names(root).stream().flatMap(name -> read(root, name, problems).stream()).toList();
+    }
+
+    /** @param problems gets the workshop's warnings, or the reason why there is no workshop */
     static Optional<Workshop> read(Path root, String name, Problems problems) {
         var file = "slides/workshops/" + name + ".yaml";
         try {
-            return Optional.of(of(name, Files.readString(root.resolve(file)), Deck.all(root)));
+            var workshop = of(name, EditorText.decoded(Files.readAllBytes(root.resolve(file))), SlideFinder.read(root));
+            workshop.warnings.forEach(warning -> problems.add(file, warning));
+            return Optional.of(workshop);
         } catch (IOException e) {
-            problems.add(file, "it cannot be read as UTF-8: " + e);
+            problems.add(file, "it cannot be read: " + e);
         } catch (IllegalArgumentException | YAMLException e) {
             problems.add(file, e.getMessage().replaceAll("\\s+", " "));
         }
         return Optional.empty();
     }
 
-    /** @throws IllegalArgumentException if a slide does not exist or is named twice, or if the day is too full */
-    static Workshop of(String name, String text, List<Deck> decks) throws IOException {
+    /** @throws IllegalArgumentException if a field is wrong, or a slide has never existed */
+    static Workshop of(String name, String text, SlideFinder finder) throws IOException {
         Object yaml = new Yaml().load(text);
-        List<?> entries = field(yaml, "parts", List.class);
+        var warnings = new ArrayList<String>();
+        var shown = new HashSet<Slide>();
         var parts = new ArrayList<Part>();
-        for (int i = 0; i < entries.size(); i++) {
-            var frame = (i == 0 ? WELCOME_MINUTES + PLAN_MINUTES : 0) + (i == entries.size() - 1 ? END_MINUTES : 0);
-            parts.add(part(entries.get(i), frame, decks));
+        for (Object entry : field(yaml, "parts", List.class)) {
+            parts.add(part(entry, finder, shown, warnings));
         }
         var workshop = new Workshop(name, field(yaml, "title", String.class), field(yaml, "kind", String.class),
-            field(yaml, "minutes", Integer.class), parts, field(yaml, "farewell", String.class), strings(yaml, "lessons"));
-        workshop.check();
+            field(yaml, "minutes", Integer.class), framed(parts), field(yaml, "farewell", String.class), strings(yaml, "lessons"),
+            warnings);
+        if (workshop.spare() * 10 < workshop.minutes) {
+            warnings.add("the parts take %d of %d minutes, but a tenth should be spare"
+                .formatted(workshop.minutes - workshop.spare(), workshop.minutes));
+        }
         return workshop;
     }
 
@@ -84,48 +101,37 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
         return minutes - parts.stream().filter(part -> !part.title.equals(LUNCH)).mapToInt(Part::minutes).sum();
     }
 
-    private void check() {
-        if (parts.isEmpty() || parts.get(0).isBreak() || parts.get(parts.size() - 1).isBreak()) {
-            throw new IllegalArgumentException("the first and the last part need slides");
+    /** Adds the welcome, the plan and the end. If a part's slides were all skipped, it goes, as does a break at either end. */
+    private static List<Part> framed(List<Part> listed) {
+        var withSlides = listed.stream().filter(part -> !part.isBreak()).toList();
+        if (withSlides.isEmpty()) {
+            throw new IllegalArgumentException("no part has any slides");
         }
-        var seen = new HashSet<Slide>();
-        for (var slide : slides()) {
-            if (!seen.add(slide)) {
-                throw new IllegalArgumentException("`" + slide.deck().number() + " " + slide.id() + "` is shown twice");
-            }
-        }
-        if (spare() * 10 < minutes) {
-            throw new IllegalArgumentException(
-                "the parts take %d of %d minutes, but a tenth must be spare".formatted(minutes - spare(), minutes));
-        }
+        var parts = new ArrayList<>(
+            listed.subList(listed.indexOf(withSlides.get(0)), listed.indexOf(withSlides.get(withSlides.size() - 1)) + 1));
+        parts.removeIf(part -> part.isBreak() && part.minutes == 0);
+        parts.set(0, parts.get(0).plus(WELCOME_MINUTES + PLAN_MINUTES));
+        parts.set(parts.size() - 1, parts.get(parts.size() - 1).plus(END_MINUTES));
+        return parts;
     }
 
-    private static Part part(Object yaml, int frameMinutes, List<Deck> decks) throws IOException {
+    private static Part part(Object yaml, SlideFinder finder, Set<Slide> shown, List<String> warnings) throws IOException {
         if (yaml instanceof Map<?, ?> map && (map.containsKey("break") || map.containsKey("lunch"))) {
             var isLunch = map.containsKey("lunch");
             return new Part(isLunch ? LUNCH : "Break", field(yaml, isLunch ? "lunch" : "break", Integer.class), List.of());
         }
         var slides = new ArrayList<Slide>();
         for (var range : strings(yaml, "slides")) {
-            slides.addAll(range(range, decks));
+            for (var slide : finder.find(range, warnings)) {
+                if (shown.add(slide)) {
+                    slides.add(slide);
+                } else {
+                    warnings.add("`" + slide.deck().number() + " " + slide.id() + "` is named twice, and shown only once");
+                }
+            }
         }
         var minutes = slides.stream().mapToInt(slide -> slide.minutes() + slide.work()).sum();
-        return new Part(field(yaml, "title", String.class), frameMinutes + minutes, slides);
-    }
-
-    /** Returns the slides for {@code 02 moment}, or for {@code 02 index..step-2}, which includes both ends. */
-    private static List<Slide> range(String range, List<Deck> decks) throws IOException {
-        var words = range.split(" *\\.\\. *| +", 3);
-        var slides = decks.stream().filter(deck -> words.length > 1 && deck.number().equals(words[0])).findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("`" + range + "` must name a deck and a slide, like `02 moment`"))
-            .slides();
-        var ids = slides.stream().map(Slide::id).toList();
-        var first = ids.indexOf(words[1]);
-        var last = ids.indexOf(words[words.length - 1]);
-        if (first < 0 || last < first) {
-            throw new IllegalArgumentException("there is no `" + range + "`; that deck has " + String.join(", ", ids));
-        }
-        return slides.subList(first, last + 1);
+        return new Part(field(yaml, "title", String.class), minutes, slides);
     }
 
     private static List<String> strings(Object yaml, String key) {

@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
  * @param printed the HTML of each deck with its solutions, by name
  */
 record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide titles) {
+    /** The deck whose page surrounds the slides. */
+    static final String FRAME = "common";
+
     private static final Pattern SLIDE = Pattern.compile("(?s)<section data-timing=\"\\d+\"(?: id=\"[^\"]*\")?(.*?</section>)");
 
     String html() {
@@ -24,7 +27,7 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
             }
             parts.get(i).slides().forEach(slide -> slides.append(borrowed(slide)));
         }
-        var frame = printed.get("common").replaceFirst("(?<=<title>)[^<]*",
+        var frame = printed.get(FRAME).replaceFirst("(?<=<title>)[^<]*",
             Matcher.quoteReplacement(Html.escaped(workshop.title())));
         return frame.substring(0, frame.indexOf("<section")) + slides + end()
             + frame.substring(frame.lastIndexOf("</section>") + "</section>".length());
@@ -56,7 +59,7 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
         }
         return slide("plan", "class=\"plan\"", Workshop.PLAN_MINUTES, html.raw("</ol>").toString(),
             "Say when the breaks are. If you begin at %s, this plan ends at %s, and you have %d minutes to spare."
-                .formatted(Workshop.START, time, workshop.spare()));
+                .formatted(Workshop.START, time, Math.max(0, workshop.spare())));
     }
 
     private String pause(int index) {
@@ -66,7 +69,7 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
             part.minutes(), workshop.parts().get(index + 1).title());
         return slide("break-" + index, "class=\"pause\" " + TitleSlide.DARK, part.minutes(), html.toString(),
             "By the plan, %d minutes have passed. The day has %d to spare; if you need more, end a step early, "
-                .formatted(planned, workshop.spare()) + "and let them continue with our code.");
+                .formatted(planned, Math.max(0, workshop.spare())) + "and let them continue with our code.");
     }
 
     private String end() {

@@ -82,6 +82,12 @@ class WorkshopPageTest {
     }
 
     @Test
+    @DisplayName("of ours is built without a fault or a warning")
+    void noProblems() {
+        assertThat(DECKS).isDirectoryNotContaining("glob:**.problems.txt");
+    }
+
+    @Test
     @DisplayName("has challenges that play without a server")
     void challenge() {
         browser.open(DECKS.resolve("clusters.html").toUri() + "#/first-kill-common");

@@ -63,18 +63,31 @@ class WorkshopTest {
     }
 
     @Test
-    @DisplayName("is rejected if less than a tenth is spare")
-    void tooFull() {
-        assertRejected("minutes: 50", "minutes: 49", "the parts take 45 of 49 minutes");
+    @DisplayName("gets a warning if less than a tenth is spare, or if a slide is named twice")
+    void warnings() throws IOException {
+        var twice = workshop(SAMPLE.replace("02 moment", "02 step-2..moment"));
+
+        assertThat(workshop(SAMPLE.replace("minutes: 50", "minutes: 49")).warnings()).singleElement().asString()
+            .contains("the parts take 45 of 49 minutes");
+        assertThat(twice.warnings()).singleElement().asString().contains("`02 step-2` is named twice");
+        assertThat(twice.parts()).isEqualTo(workshop(SAMPLE).parts());
     }
 
     @Test
-    @DisplayName("is rejected if a slide is unknown or shown twice, or if a field is wrong")
+    @DisplayName("loses a last part whose slides are gone, and the break before it")
+    void emptyPart() throws IOException {
+        var workshop = workshop(SAMPLE.replace("02 moment", "02 slide-9"));
+
+        assertThat(workshop.parts()).map(Workshop.Part::title).containsExactly("Search");
+        assertThat(workshop.warnings()).singleElement().asString().contains("skipped", "02 slide-9");
+    }
+
+    @Test
+    @DisplayName("is rejected if a slide is unknown, or if a field is wrong")
     void mistakes() {
         assertRejected("02 moment", "02 kill", "that deck has title, step-2, moment");
         assertRejected("02 moment", "02 moment..title", "there is no `02 moment..title`");
         assertRejected("02 moment", "77 moment", "must name a deck and a slide");
-        assertRejected("02 moment", "02 step-2", "`02 step-2` is shown twice");
         assertRejected("lunch: 60", "lunch: long", "`lunch:` is missing, or is no Integer");
     }
 
@@ -109,6 +122,6 @@ class WorkshopTest {
     }
 
     private static Workshop workshop(String yaml) throws IOException {
-        return Workshop.of("sample", yaml, List.of(DECK));
+        return Workshop.of("sample", yaml, new SlideFinder(List.of(DECK), Map.of()));
     }
 }

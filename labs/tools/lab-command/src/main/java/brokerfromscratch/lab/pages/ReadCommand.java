@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.pages;
 
 import brokerfromscratch.brokers.machine.DesktopBrowser;
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
@@ -45,6 +46,7 @@ abstract class ReadCommand {
         }
         var code = mine ? LearnerCode.announced(repository, System.out::println) : null;
         new BookBuild(repository, terminal).print(reading);
+        reportProblems(reading.folder(repository), page, terminal);
         if (noServe) {
             var folder = reading.folder(repository);        // only an address can have an anchor, not a path
             terminal.say("Open in a browser: %s",
@@ -58,6 +60,18 @@ abstract class ReadCommand {
                 serve(reading.folder(repository), page, new PlaygroundHandler(playground), terminal);
             }
         }
+    }
+
+    /** Shows what the build found in one workshop. If it wrote the page anyway, these are only warnings. */
+    static void reportProblems(Path folder, String page, Terminal terminal) throws IOException {
+        var file = folder.resolve(page.replaceFirst("\\.html.*", "") + ".problems.txt");
+        if (!Files.exists(file)) {
+            return;
+        }
+        if (!Files.exists(folder.resolve(page))) {
+            throw new LabException("it cannot be built:%n%s".formatted(Files.readString(file).indent(2).stripTrailing()));
+        }
+        Files.readAllLines(file).forEach(line -> terminal.say("Warning: %s", line));
     }
 
     private void requirePossiblePort() {
