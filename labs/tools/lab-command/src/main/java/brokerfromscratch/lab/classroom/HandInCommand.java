@@ -5,6 +5,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.course.CourseLab;
@@ -19,10 +20,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import picocli.CommandLine.Command;
@@ -31,8 +34,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "hand-in", description = {
     "Makes one file for your instructor, with your sources for a lab, their results and the course version.",
-    "It checks your code first. You can hand in an unfinished lab. Nothing is sent anywhere.",
+    "It checks your code, too. You can hand in an unfinished lab. Nothing is sent anywhere.",
     "Example: ./lab hand-in 02 --name \"YOUR NAME\"",
+    "Example: ./lab hand-in 33 --tasks",
     "Example: ./lab hand-in --publish ../my-broker"})
 public final class HandInCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
@@ -41,6 +45,10 @@ public final class HandInCommand implements Callable<Integer> {
     @Option(names = "--name", paramLabel = "NAME",
         description = "Your name, or a pair's names as \"A & B\" (default: ask, or use your login name in a script).")
     private String name;
+
+    @Option(names = "--tasks", description = "In labs 31 to 38, run only the tasks' quick tests, which takes seconds. "
+        + "The file is graded the same either way.")
+    private boolean onlyTasks;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the file (default: the current one).")
     private Path out = Path.of("");
@@ -55,6 +63,9 @@ public final class HandInCommand implements Callable<Integer> {
         var context = LearnerContext.ofThisCommand();
         if (publish != null && !out.toString().isEmpty()) {
             throw new WrongUse("--out is for the hand-in file, but --publish doesn't create one: choose one of them");
+        }
+        if (publish != null && onlyTasks) {
+            throw new WrongUse("--publish reports what the checks found, so use it without --tasks");
         }
         try (var engine = CheckEngine.open(context.repository())) {
             if (publish == null) {
@@ -72,9 +83,11 @@ public final class HandInCommand implements Callable<Integer> {
         if (Files.isRegularFile(out)) {
             throw new WrongUse("--out needs a folder, but " + out + " is a file");
         }
+        if (onlyTasks && !(lab instanceof OwnBrokerLab)) {
+            throw new WrongUse("--tasks is for labs 31 to 38, as in " + LearnerContext.type("hand-in 33 --tasks"));
+        }
         var sheet = CoverSheet.of(name(terminal), job.lab(), Progress.of(repository).lab(lab.lab()));
         var entries = new TreeMap<>(lab.handIn());
-        results(lab, job, engine, terminal).ifPresent(results -> entries.put("results.json", results));
         entries.put(CoverSheet.FILE, TextFiles.JSON.writeValueAsBytes(
             lab instanceof OwnBrokerLab own ? withTasks(sheet, own, terminal) : sheet));
         sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
@@ -84,6 +97,11 @@ public final class HandInCommand implements Callable<Integer> {
 
         var file = out.resolve("hand-in-%s-%s.zip".formatted(lab.lab(), TextFiles.forFileName(sheet.name())));
         TextFiles.write(file, zipped(entries));
+        if (!onlyTasks) {
+            terminal.say("%nSaved %s. It can be graded even if you stop the checks with Ctrl-C.", repository.show(file));
+            results(lab, job, engine, terminal).ifPresent(results -> entries.put("results.json", results));
+            TextFiles.write(file, zipped(entries));
+        }
         terminal.say("%nLab %s by %s. Give this file to your instructor:%n  %s", lab.folder(), sheet.name(),
             repository.show(file));
         return file;
@@ -92,6 +110,7 @@ public final class HandInCommand implements Callable<Integer> {
     private static CoverSheet withTasks(CoverSheet sheet, OwnBrokerLab lab, Terminal terminal) throws IOException {
         var given = lab.shared().record().given();
         var judge = new TaskJudge(lab, lab.sourceRoot(), given, lab.home().resolve("target/lab/hand-in"));
+        terminal.say("Testing your tasks ...");
         judge.test();
         var tasks = judge.results();
         if (TaskResult.count(tasks, TaskResult.State.NOT_FOUND) == tasks.size()) {
@@ -117,13 +136,24 @@ public final class HandInCommand implements Callable<Integer> {
             throws IOException {
         terminal.say("Checking your code ...");
         try {
-            var report = engine.check(job);
+            var report = engine.check(job, progressOn(terminal));
             ReportText.of(report, lab.home(), false, false, terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
             return Optional.of(TextFiles.JSON.writeValueAsBytes(ResultsFile.content(report)));
         } catch (NotJudged e) {
             terminal.say("The file can be graded but has no results: %s", e.getMessage());
             return Optional.empty();
         }
+    }
+
+    private static Consumer<CheckResult> progressOn(Terminal terminal) {
+        var reached = new HashSet<String>();
+        return check -> {
+            var ownPart = check.isMoment() ? "The moment" : "Step " + check.step();
+            var part = check.isOfEarlierLab() ? check.earlierLab() : ownPart;
+            if (reached.add(part)) {
+                terminal.say("  %s ...", part);
+            }
+        };
     }
 
     private static byte[] zipped(Map<String, byte[]> entries) throws IOException {

@@ -54,7 +54,7 @@ class LaterLabTest {
         }
 
         assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Step2.java:").containsPattern("Step 1 +green")
-            .containsPattern("Step 2 +0 of 1");
+            .containsPattern("Step 2 +0 of 1").containsSubsequence("Saved ", "Step 1 ...", "Step 2 ...", "Give this file");
         try (var zip = new ZipFile(file.toFile())) {
             assertThat(zip.getEntry("labs/90-shares/src/main/java/minibroker/segment/Step2.java")).isNotNull();
         }
