@@ -3,7 +3,7 @@ kind: From scratch, day two of three
 minutes: 420
 parts:
   - title: Remember offsets
-    slides: [guided join-2, 34 title, 34 try-group..wrong-fetch-one]
+    slides: [guided join-2, 34 title, 34 try-group..picture, 34 failure-fetch-one..wrong-fetch-one]
   - break: 10
   - title: Let a consumer join
     slides: [34 given-group..moment]
@@ -21,6 +21,8 @@ parts:
   - break: 10
   - title: Replace it
     slides: [36 failure-recent-majority..try-kill]
+  - title: Hand in
+    slides: [guided hand-in-2]
 farewell: Thank you
 lessons:
   - A committed offset outlives its consumer.

@@ -17,11 +17,13 @@ parts:
     slides: [38 failure-make-room..given-pause]
   - title: The exam
     slides: [38 moment..exam]
+  - title: Hand in
+    slides: [guided hand-in-3]
   - break: 10
   - title: How Kafka stays available
     slides: [guided availability, 13 in-sync, 19 failure, 19 settings..rows, 19 voters, 19 racks]
   - title: And on Kubernetes
-    slides: [guided pods, 26 replaced, 26 apart, 26 readiness, 26 operator..production, guided next]
+    slides: [guided pods, 26 address, guided pod-address, 26 solution-2, 26 operator, guided next]
 farewell: Thank you
 lessons:
   - Acknowledge only what a majority has.

@@ -19,6 +19,8 @@ parts:
     slides: [33 retry..wrong-require-next]
   - title: Let a Fetch wait
     slides: [33 wait..moment]
+  - title: Hand in
+    slides: [guided hand-in-1]
   - break: 5
   - title: Kill the leader
     slides: [guided finale..kafka]

@@ -46,6 +46,13 @@ class ScratchDaysTest {
     }
 
     @Test
+    @DisplayName("each have a quick hand-in after their last task")
+    void handIns() {
+        assertThat(TEXT).containsSubsequence("task::is-enough", "hand-in 33 --tasks", "#join-2", "task::recent-majority",
+            "hand-in 36 --tasks", "#join-3", "task::make-room", "hand-in 38 --tasks");
+    }
+
+    @Test
     @DisplayName("repeat the earlier labs' checks only before the exam, and never replace a pair's whole program")
     void commands() {
         assertThat(Pattern.compile("`\\./lab check (\\d\\d)`").matcher(TEXT).results()).map(check -> check.group(1))
