@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -31,14 +33,17 @@ final class GradeBook {
     private final List<Grade> earlier = new ArrayList<>();
     private final Set<String> countingTasks = new HashSet<>();              // labs
     private final Set<String> recounted = new HashSet<>();                  // labs in which this run has changed that
+    private final Map<String, String> countsAfter = new HashMap<>();        // by lab; see Page
     private Roster roster = Roster.NONE;
 
     /**
      * The content of the file of one lab.
      *
      * @param countsTasks true if the points are the solved tasks; absent in older books
+     * @param countsAfter the lab after which those tasks begin, or an empty text; absent up to release 11
      */
-    record Page(int schema, List<Grade> grades, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean countsTasks) {}
+    record Page(int schema, List<Grade> grades, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean countsTasks,
+        @JsonInclude(JsonInclude.Include.NON_NULL) String countsAfter) {}
 
     /**
      * Reads the book in {@code out}, if there is one.
@@ -52,6 +57,8 @@ final class GradeBook {
                 .forEach(file -> earlier.addAll(grades(file)));
         }
         earlier.replaceAll(grade -> grade.stretch() == null ? grade.withStretch(stretchSteps.apply(grade.lab())) : grade);
+        var marks = new TaskMarks(earlier, countingTasks, Map.of());
+        countingTasks.forEach(lab -> countsAfter.putIfAbsent(lab, marks.previous(lab)));
         if (Files.exists(folder.resolve(ROSTER))) {
             roster = read(folder.resolve(ROSTER), Roster.class);
         }
@@ -62,7 +69,10 @@ final class GradeBook {
         if (page.schema != SCHEMA || page.grades == null) {
             throw new LabException(file + " is not a grade book of this version. Update this clone, or choose another --out");
         }
-        page.grades.stream().filter(any -> page.countsTasks).map(Grade::lab).forEach(countingTasks::add);
+        page.grades.stream().filter(any -> page.countsTasks).map(Grade::lab).forEach(lab -> {
+            countingTasks.add(lab);
+            countsAfter.put(lab, page.countsAfter);
+        });
         return page.grades;
     }
 
@@ -79,28 +89,40 @@ final class GradeBook {
         TextFiles.write(folder.resolve(ROSTER), TextFiles.JSON.writeValueAsBytes(roster));
     }
 
+    /** Returns the term without this run. Call it before {@link #count}. */
+    Term asStored() {
+        return new Term(new TaskMarks(earlier, countingTasks, countsAfter).grades(), roster);
+    }
+
     /** Decides whether these labs count tasks or checks. The other labs stay as they were. */
     void count(List<String> labs, boolean byTasks) {
         labs.stream().filter(byTasks ? countingTasks::add : countingTasks::remove).forEach(recounted::add);
+        labs.forEach(countsAfter::remove);
     }
 
     /** Saves the grades of this run, as far as it has come, and returns the whole term. */
     Term save(List<Grade> run) throws IOException {
         var labs = Stream.concat(Stream.of(""), run.stream().map(Grade::lab)).collect(Collectors.toCollection(HashSet::new));
-        labs.addAll(recounted);
         var all = new ArrayList<>(earlier);
         all.removeIf(old -> labs.contains(old.lab()) && run.stream().anyMatch(grade -> replaces(grade, old)));
         run.forEach(grade -> all.add(orEarlier(grade)));
+        var marks = new TaskMarks(all, countingTasks, countsAfter);
+        labs.addAll(recounted);
+        // An older file needs its countsAfter as soon as that no longer follows from the other labs.
+        var afresh = new TaskMarks(all, countingTasks, Map.of());
+        countingTasks.stream().filter(lab -> !marks.previous(lab).equals(afresh.previous(lab))).forEach(labs::add);
         for (var lab : labs) {
             var grades = all.stream().filter(grade -> grade.lab().equals(lab)).toList();
             var file = folder.resolve((lab.isEmpty() ? WITHOUT_LAB : lab) + ".json");
             if (grades.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(new Page(SCHEMA, grades, countingTasks.contains(lab))));
+                var byTasks = countingTasks.contains(lab);
+                var page = new Page(SCHEMA, grades, byTasks, byTasks ? marks.previous(lab) : null);
+                TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(page));
             }
         }
-        return new Term(new TaskMarks(all, countingTasks).grades(), roster);
+        return new Term(marks.grades(), roster);
     }
 
     /**

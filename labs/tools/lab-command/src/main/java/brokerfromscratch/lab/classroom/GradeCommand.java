@@ -3,11 +3,13 @@ package brokerfromscratch.lab.classroom;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
@@ -105,14 +107,23 @@ public final class GradeCommand implements Callable<Integer> {
         try {
             var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
             var scorers = scorers(submissions, extra, runner, terminal);
-            var labs = byTasks ? course.ownBrokerLabs() : scorers.keySet();
-            book.count(labs.stream().map(CourseLab::folder).toList(), byTasks);
+            var before = book.asStored();
+            scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
             var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, false))
                 .run(scorers, jobs);
-            return summary(grades, save(book, grades, true), repository, terminal);
+            var term = save(book, grades, true);
+            var exitCode = summary(grades, term, repository, terminal);
+            new MarksReport(term, grades, terminal).tell(before, this::commandFor);
+            return exitCode;
         } finally {
             Folders.deleteIfPossible(work);
         }
+    }
+
+    /** Returns the command that counts the tasks of the same submissions for another lab. */
+    private String commandFor(String otherLab) {
+        return LearnerContext.type("grade", OperatingSystem.quotedForShell(folder.toString()), "--lab", otherLab.substring(0, 2),
+            "--tasks --out", OperatingSystem.quotedForShell(out.toString())) + (withOptional ? " --with-optional" : "");
     }
 
     private static List<Integer> stretchSteps(Course course, String folderOfLab) {

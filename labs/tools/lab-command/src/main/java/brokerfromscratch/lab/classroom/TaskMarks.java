@@ -3,6 +3,7 @@ package brokerfromscratch.lab.classroom;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,9 +20,13 @@ import java.util.stream.Stream;
  *   31, 32, 33         those of lab 33
  * </pre>
  *
- * @param labs those that count tasks, such as {@code 33-own-disk}
+ * <p>If an earlier lab joins the book later, a lab keeps its marks until it is graded again. The two then overlap, and
+ * {@link Term} counts each task once in the totals.
+ *
+ * @param labs    those that count tasks, such as {@code 33-own-disk}
+ * @param settled for each of them that isn't being graded, its {@link #previous} lab as of its last run
  */
-record TaskMarks(List<Grade> saved, Set<String> labs) {
+record TaskMarks(List<Grade> saved, Set<String> labs, Map<String, String> settled) {
     List<Grade> grades() {
         return Stream.concat(saved.stream(), labs.stream().sorted().flatMap(this::fromLaterLabs))
             .map(grade -> labs.contains(grade.lab()) ? byTasks(grade) : byChecks(grade)).toList();
@@ -37,6 +42,12 @@ record TaskMarks(List<Grade> saved, Set<String> labs) {
             .map(grade -> grade.asEarlier(lab));
     }
 
+    /** Returns the lab after which this lab's counted tasks begin, or an empty text if all count. */
+    String previous(String lab) {
+        return settled.getOrDefault(lab, saved.stream().filter(other -> other.state() != Grade.State.NOT_GRADED).map(Grade::lab)
+            .filter(other -> other.compareTo(lab) < 0).max(Comparator.naturalOrder()).orElse(""));
+    }
+
     private Grade byTasks(Grade grade) {
         if (!grade.hasResults()) {
             return grade;
@@ -44,8 +55,7 @@ record TaskMarks(List<Grade> saved, Set<String> labs) {
             return grade.showing(Grade.State.NOT_GRADED, List.of("an earlier release graded it without tasks; grade it again"),
                 List.of());
         }
-        var previous = saved.stream().filter(other -> other.state() != Grade.State.NOT_GRADED).map(Grade::lab)
-            .filter(lab -> lab.compareTo(grade.lab()) < 0).max(Comparator.naturalOrder()).orElse("");
+        var previous = previous(grade.lab());
         var counted = grade.tasks().stream().filter(task -> task.lab().compareTo(previous) > 0).toList();
         var unjudged = counted.stream().filter(task -> !task.state().isJudged()).toList();
         var state = unjudged.isEmpty() ? Grade.State.BY_TASKS : Grade.State.NOT_GRADED;

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +30,7 @@ final class Term {
     private final Map<String, List<Row>> byPerson = new TreeMap<>(Comparator.<String, String>comparing(name -> name, BY_NAME)
         .thenComparing(Comparator.naturalOrder()));
     private final Map<List<String>, List<Grade>> byFingerprint = new HashMap<>();
+    private final Map<Grade.Origin, String> lastLabs;               // the last lab for which each file was graded
     private final Map<String, Grade> withMostChecks;                // by lab; an instructor can add checks between two runs
 
     /**
@@ -44,6 +47,8 @@ final class Term {
     Term(List<Grade> grades, Roster roster) {
         this.roster = roster;
         this.people = new AuthorMatcher(roster, grades);
+        this.lastLabs = grades.stream()
+            .collect(Collectors.toMap(Grade::origin, Grade::lab, BinaryOperator.maxBy(String::compareTo)));
         this.withMostChecks = grades.stream().collect(Collectors.toMap(Grade::lab, grade -> grade,
             BinaryOperator.maxBy(Comparator.comparingInt(grade -> grade.total().orElse(Grade.Score.ZERO).maxPoints()))));
         grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->
@@ -67,7 +72,8 @@ final class Term {
      */
     private void addRows(List<Grade> ofOneName) {
         var best = Collections.max(ofOneName, Grade.BY_MERIT);
-        var shown = ofOneName.stream().filter(grade -> grade == best || !isSamePerson(grade, best)).toList();
+        var shown = areSuccessive(ofOneName) ? List.of(best)
+            : ofOneName.stream().filter(grade -> grade == best || !isSamePerson(grade, best)).toList();
         var isUncertain = shown.stream().map(grade -> grade.origin().hash()).distinct().count() > 1
             && !people.of(best.origin()).isKnown();
         for (var grade : shown) {
@@ -78,6 +84,12 @@ final class Term {
                 .flatMap(part -> part).filter(note -> !note.isEmpty()).distinct();
             add(new Row(peopleOf(grade), grade, notes.collect(Collectors.joining(" ")), copies, isUncertain));
         }
+    }
+
+    /** Returns true if each was handed in for a different lab, as when later hand-ins are graded to credit homework. */
+    private boolean areSuccessive(List<Grade> ofOneName) {
+        return ofOneName.stream().allMatch(grade -> grade.state() == Grade.State.BY_TASKS)
+            && ofOneName.stream().map(grade -> lastLabs.get(grade.origin())).distinct().count() == ofOneName.size();
     }
 
     private static boolean isSamePerson(Grade one, Grade other) {
@@ -162,13 +174,26 @@ final class Term {
 
     /** Returns the points of a person in a part of all labs, such as the core. The maximum includes labs that they lack. */
     Grade.Score sum(String person, Function<Grade, Optional<Grade.Score>> part) {
-        var points = rowsOf(person).stream().map(row -> row.grade.lab()).distinct()
-            .flatMap(lab -> part.apply(counted(person, lab).orElseThrow().grade).stream()).mapToInt(Grade.Score::points).sum();
-        return new Grade.Score("", points, maxPoints(part));
+        var grades = countedOf(person).stream().filter(grade -> part.apply(grade).isPresent()).toList();
+        var points = grades.stream().mapToInt(grade -> part.apply(grade).orElseThrow().points()).sum();
+        return new Grade.Score("", points - repeated(grades, TaskResult::isSolved), maxPoints(part));
     }
 
     int maxPoints(Function<Grade, Optional<Grade.Score>> part) {
-        return withMostChecks.values().stream().map(part).flatMap(Optional::stream).mapToInt(Grade.Score::maxPoints).sum();
+        var grades = withMostChecks.values().stream().filter(grade -> part.apply(grade).isPresent()).toList();
+        return grades.stream().mapToInt(grade -> part.apply(grade).orElseThrow().maxPoints()).sum()
+            - repeated(grades, task -> true);
+    }
+
+    private List<Grade> countedOf(String person) {
+        return rowsOf(person).stream().map(row -> row.grade.lab()).distinct()
+            .map(lab -> counted(person, lab).orElseThrow().grade).toList();
+    }
+
+    /** Returns how often such a task counts in one lab too many; see {@link TaskMarks}. */
+    private static int repeated(List<Grade> grades, Predicate<TaskResult> which) {
+        var ids = grades.stream().flatMap(grade -> grade.counted().stream()).filter(which).map(TaskResult::id).toList();
+        return ids.size() - Set.copyOf(ids).size();
     }
 
     /** Returns the notes of a row on whose work it is, on lateness, and on our share of the code or the unjudged tasks. */

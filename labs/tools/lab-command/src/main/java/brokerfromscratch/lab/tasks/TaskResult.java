@@ -2,6 +2,7 @@ package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.Verdict;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -43,14 +44,6 @@ public record TaskResult(String id, int step, String method, State state, String
         }
     }
 
-    /** The grade books of release 10 have an edited answer of ours as solved, with this remark. */
-    public TaskResult {
-        if ("began as the course's answer".equals(remark)) {
-            state = State.FILLED_IN_BY_US;
-            remark = CHANGED;
-        }
-    }
-
     static TaskResult of(Piece task, State state, String remark) {
         return new TaskResult(task.id(), task.step(), Verdict.titleOf(task), state, remark);
     }
@@ -58,6 +51,11 @@ public record TaskResult(String id, int step, String method, State state, String
     /** Returns the lab's number, such as {@code 33}. */
     public String lab() {
         return id.substring(0, id.indexOf('-'));
+    }
+
+    @JsonIgnore
+    public boolean isSolved() {
+        return state == State.SOLVED;
     }
 
     public static long count(List<TaskResult> tasks, State state) {

@@ -122,7 +122,7 @@ class GradeBookTest {
         var older = new Grade(grade("02-a", "A", 0).origin(), "02-a", Grade.State.CORE_GREEN, scores, null, List.of(), List.of(),
             Grade.Copies.NONE);
         TextFiles.write(out.resolve("book/02-a.json"),
-            TextFiles.JSON.writeValueAsBytes(new GradeBook.Page(1, List.of(older), false)));
+            TextFiles.JSON.writeValueAsBytes(new GradeBook.Page(1, List.of(older), false, null)));
         run();
 
         assertThat(totals()).containsExactly("A,,7,10,7,,");

@@ -114,14 +114,14 @@ class TaskMarksTest {
     @DisplayName("leave no file to import from the checks if nobody could be judged")
     void staleImport() throws IOException {
         run(BY_CHECKS, checked(sent("A", "day", NOT_FOUND, NOT_FOUND), 5));
-        run(BY_TASKS);
+        run(BY_TASKS, sent("A", "day", NOT_FOUND, NOT_FOUND));
 
         assertThat(out.resolve("canvas-31-a.csv")).doesNotExist();
         assertThat(printed.toString()).containsPattern("left out .*: A");
     }
 
     @Test
-    @DisplayName("are remembered by the grade book while other labs count checks, and apply to the rows of earlier releases")
+    @DisplayName("are remembered by the grade book while other labs count checks, and keep what releases 10 and 11 stored")
     void sample() throws IOException {
         var row = """
             {"origin": {"folder": "/w", "file": "%s", "name": "%<s", "signed": "", "time": "", "hash": "h",
@@ -137,9 +137,39 @@ class TaskMarksTest {
 
         var term = run(BY_CHECKS, checked(sent("A", "another week"), 3));
 
-        assertThat(imported("31-a")).containsExactly("A 100.00", "B 0.00");
+        assertThat(imported("31-a")).containsExactly("A 100.00", "B 100.00");
+        assertThat(printed.toString()).doesNotContain("changed");
         assertThat(imported("02-a")).containsExactly("A 3.00");
         assertThat(term.sum("A", Grade::core).inWords()).isEqualTo("4 of 6");
+    }
+
+    @Test
+    @DisplayName("name those who have solved homework, and then those whose mark it has changed")
+    void homework() throws IOException {
+        run(BY_TASKS, sent("D", "day 1", SOLVED, FILLED_IN_BY_US), sent("B", "day 1", SOLVED, OPEN));
+        run(BY_TASKS, sent("D", "day 2", SOLVED, SOLVED, OPEN, OPEN), sent("B", "day 2", SOLVED, OPEN, SOLVED, OPEN));
+        assertThat(printed.toString()).contains("D, 31-a: has since solved Task.t1", "grade for 31-a").doesNotContain("changed");
+
+        run(BY_TASKS, sent("D", "day 2", SOLVED, SOLVED), sent("B", "day 2", SOLVED, OPEN));
+
+        assertThat(printed.toString()).contains("D, 31-a: from 1 of 2 to 2 of 2").doesNotContain("B, 31-a");
+        assertThat(out.resolve("feedback/feedback-D.html")).content().contains("2 of 2 tasks solved");
+    }
+
+    @Test
+    @DisplayName("stay as they are when an earlier lab is added, until their own lab is graded again")
+    void earlierLab() throws IOException {
+        var later = sent("A", "week 2", SOLVED, SOLVED, SOLVED, OPEN);
+        run(BY_TASKS, later);
+        run(BY_TASKS, sent("A", "week 1", SOLVED, OPEN));
+
+        assertThat(imported("32-a")).containsExactly("A 75.00");
+        assertThat(book().asStored().sum("A", Grade::core).inWords()).isEqualTo("3 of 4");
+        assertThat(printed.toString()).contains("32-a keeps its marks").doesNotContain("changed");
+
+        run(BY_TASKS, later);
+
+        assertThat(printed.toString()).contains("A, 32-a: from 3 of 4 to 1 of 2");
     }
 
     private GradeBook book() throws IOException {
@@ -149,12 +179,15 @@ class TaskMarksTest {
     private Term run(boolean byTasks, Grade... grades) throws IOException {
         var book = book();
         var labs = Stream.of(grades).map(Grade::lab).toList();
-        book.count(byTasks ? LABS : labs, byTasks);
+        var before = book.asStored();
+        book.count(labs, byTasks);
         var term = book.save(List.of(grades));
         var feedback = new Feedback(term);
         new GradeTable(term, feedback).writeTo(out);
         feedback.writeTo(out);
-        new Imports(term, false, Terminal.into(new PrintStream(printed))).writeTo(out, labs, false);
+        var terminal = Terminal.into(new PrintStream(printed));
+        new Imports(term, false, terminal).writeTo(out, labs, false);
+        new MarksReport(term, List.of(grades), terminal).tell(before, lab -> "grade for " + lab);
         return term;
     }
 

@@ -1,0 +1,82 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.tasks.TaskResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Tells the instructor which marks a run has changed, and which marks of other labs need a run of their own. */
+record MarksReport(Term term, List<Grade> run, Terminal terminal) {
+
+    /** @param commandFor returns the command that grades this run's submissions for a lab */
+    void tell(Term before, UnaryOperator<String> commandFor) {
+        for (var lab : term.labs()) {
+            term.everybody().forEach(person -> gradeIn(before, person, lab).filter(Grade::hasResults).ifPresent(old ->
+                gradeIn(term, person, lab).ifPresent(now -> tellChange(person, old, now))));
+            if (term.tasksCountedIn(lab).isEmpty()) {
+                tellIfLeftWithChecks(lab);
+            } else {
+                tellOverlap(lab);
+                tellHomework(lab, commandFor);
+            }
+        }
+    }
+
+    private void tellChange(String person, Grade old, Grade now) {
+        if (!old.result().equals(now.result())) {
+            terminal.tell("changed", "%s, %s: from %s to %s", person, now.lab(), old.result(), now.result());
+        }
+        for (var task : now.tasks()) {
+            old.tasks().stream().filter(was -> was.id().equals(task.id()) && was.isSolved() != task.isSolved())
+                .forEach(was -> terminal.tell("changed", "%s, %s: %s was %s, and is now %s", person, now.lab(), task.method(),
+                    was.state().inWords(), task.state().inWords()));
+        }
+    }
+
+    private void tellIfLeftWithChecks(String lab) {
+        var hasTasks = term.rows().stream().map(Term.Row::grade)
+            .anyMatch(grade -> grade.lab().equals(lab) && !grade.tasks().isEmpty());
+        if (hasTasks && run.stream().anyMatch(grade -> grade.state() == Grade.State.BY_TASKS)) {
+            terminal.tell("unchanged", "%s still counts checks. To count its tasks, grade it again with --tasks", lab);
+        }
+    }
+
+    private void tellOverlap(String lab) {
+        var tasks = term.tasksCountedIn(lab);
+        var earlier = term.labs().stream()
+            .filter(other -> !other.equals(lab) && tasks.stream().anyMatch(task -> other.startsWith(task.lab()))).toList();
+        if (!earlier.isEmpty()) {
+            terminal.tell("overlap", "%s keeps its marks, which include the tasks of %s.", lab, String.join(" and ", earlier));
+            terminal.tell("", "The totals count each task once. Before you import these labs, grade %s again.", lab);
+        }
+    }
+
+    private void tellHomework(String lab, UnaryOperator<String> commandFor) {
+        var people = term.everybody().stream().filter(person -> !homework(person, lab).isEmpty()).toList();
+        people.forEach(person ->
+            terminal.tell("homework", "%s, %s: has since solved %s", person, lab, String.join(", ", homework(person, lab))));
+        if (!people.isEmpty()) {
+            terminal.tell("", "To credit that: %s", commandFor.apply(lab));
+            terminal.tell("", "Each person's better hand-in then counts.");
+        }
+    }
+
+    /** Returns the tasks that count in a lab, and that only a later lab's hand-in in this run has solved. */
+    private List<String> homework(String person, String lab) {
+        var credited = gradeIn(term, person, lab).stream().flatMap(grade -> grade.counted().stream())
+            .filter(TaskResult::isSolved).map(TaskResult::id).toList();
+        var lacking = term.tasksCountedIn(lab).stream().map(TaskResult::id).filter(id -> !credited.contains(id)).toList();
+        return term.rowsOf(person).stream().map(Term.Row::grade).filter(grade -> grade.lab().compareTo(lab) > 0 && isNew(grade))
+            .flatMap(grade -> grade.tasks().stream()).filter(task -> task.isSolved() && lacking.contains(task.id()))
+            .map(TaskResult::method).distinct().toList();
+    }
+
+    private boolean isNew(Grade grade) {
+        return run.stream().anyMatch(each -> each.lab().equals(grade.lab()) && each.origin().equals(grade.origin()));
+    }
+
+    private static Optional<Grade> gradeIn(Term someTerm, String person, String lab) {
+        return someTerm.counted(person, lab).map(Term.Row::grade);
+    }
+}
