@@ -225,6 +225,9 @@ public final class GradeCommand implements Callable<Integer> {
         tellWho("pairs", "", term, isNew.and(row -> row.people().size() > 1), terminal);
         tellWho("copies", "notes on ", term, isNew.and(row -> !row.copies().isEmpty()), terminal);
         term.rows().stream().filter(isNew).forEach(row -> tellWhoWrote(row, terminal));
+        if (term.rows().stream().anyMatch(isNew.and(row -> row.grade().countsTasks()))) {
+            terminal.tell("", SameAsOurs.CAUTION);
+        }
         terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
         terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
         terminal.tell("totals", "%s", repository.show(out.resolve(GradeTable.TOTALS)));
@@ -240,7 +243,8 @@ public final class GradeCommand implements Callable<Integer> {
     private static void tellWhoWrote(Term.Row row, Terminal terminal) {
         var grade = row.grade();
         if (grade.taskScore().isPresent()) {
-            terminal.tell("tasks", "%s, %s: %s", row.name(), grade.lab(), TaskResult.summary(grade.tasksShown()));
+            terminal.tell("tasks", "%s, %s: %s%s", row.name(), grade.lab(), TaskResult.summary(grade.tasksShown()),
+                grade.countsTasks() ? "; of the solved, " + new SameAsOurs(grade.counted()).inWords() : "");
         }
         if (!grade.ourShare().isEmpty() && !grade.ourShare().startsWith(Grade.AROUND_TASKS)) {
             terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), grade.ourShare());

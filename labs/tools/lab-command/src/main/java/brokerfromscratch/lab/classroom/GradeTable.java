@@ -77,7 +77,14 @@ record GradeTable(Term term, Feedback feedback) {
         columns.put("core percent", person -> term.sum(person, Grade::core).percent());
         columns.put("copies", person -> notesOf(person, Term.Row::copies));
         columns.put("notes", person -> notesOf(person, term::notesInTotals));
+        if (countsTasks()) {
+            columns.put("same as ours", person -> term.sameAsOurs(person).count());
+        }
         return TableEscapes.csv(term.everybody(), columns);
+    }
+
+    private boolean countsTasks() {
+        return term.rows().stream().anyMatch(row -> row.grade().countsTasks());
     }
 
     private String labsIn(List<String> labs, String person, List<Grade.State> states) {
@@ -113,17 +120,19 @@ record GradeTable(Term term, Feedback feedback) {
             """.formatted(term.maxPoints(Grade::core), term.maxPoints(Grade::optional), term.maxPoints(Grade::total),
             each(labs, lab -> "<th>" + html(lab) + "<small>%s</small></th>"
                 .formatted(term.tasksCountedIn(lab).isEmpty() ? "core" : "tasks")),
-            each(term.everybody(), person -> totalsOf(person, labs)));
+            each(term.everybody(), person -> totalsOf(person, labs)))
+            + (countsTasks() ? "<p>" + SameAsOurs.CAUTION + "</p>\n" : "");
     }
 
     private String totalsOf(String person, List<String> labs) {
         var core = term.sum(person, Grade::core);
         var copies = notesOf(person, Term.Row::copies);
         return """
-            <tr><th scope="row"><a href="%s">%s</a></th><td><b>%d</b> (%d %%)</td><td>%d</td><td>%d%s</td>
+            <tr><th scope="row"><a href="%s">%s</a></th><td><b>%d</b> (%d %%)</td><td>%d</td><td>%d%s%s</td>
               %s<td>%s<small>%s</small></td></tr>
             """.formatted(feedback.pageOf(person), html(person), core.points(), core.percent(),
             term.sum(person, Grade::optional).points(), term.points(person), copies.isEmpty() ? "" : " <mark>same code</mark>",
+            TaskTable.small(term.sameAsOurs(person).inWords()),
             each(labs, lab -> term.counted(person, lab).map(Term.Row::grade).map(GradeTable::cell).orElse("<td>missing</td>")),
             html(copies), html(notesOf(person, term::notesInTotals)));
     }

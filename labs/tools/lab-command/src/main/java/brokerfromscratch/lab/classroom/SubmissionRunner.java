@@ -115,7 +115,7 @@ final class SubmissionRunner {
     Tasks tasks(OwnBrokerLab lab, Map<String, String> sources, ProjectRecord record) throws IOException {
         var ours = lab.check();
         var file = fileFor(List.of(lab.lab(), sources, record, lab.pieces().tasks().stream().map(Piece::id).toList(),
-            TextFiles.sourcesIn(ours.checks()), TextFiles.sourcesIn(ours.finished())));
+            TextFiles.sourcesIn(ours.checks()), TextFiles.sourcesIn(ours.finished()), Repository.version()));
         var before = read(file, Tasks.class).filter(tasks -> tasks.results() != null && !tasks.isDoubtful());
         if (before.isPresent()) {
             return before.get();

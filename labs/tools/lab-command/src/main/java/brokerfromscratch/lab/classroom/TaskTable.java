@@ -114,7 +114,7 @@ final class TaskTable {
             + "</td>";
     }
 
-    private static String small(String text) {
+    static String small(String text) {
         return text.isEmpty() ? "" : "<small>" + html(text) + "</small>";
     }
 

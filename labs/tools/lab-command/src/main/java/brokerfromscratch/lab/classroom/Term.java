@@ -185,6 +185,10 @@ final class Term {
             - repeated(grades, task -> true);
     }
 
+    SameAsOurs sameAsOurs(String person) {
+        return new SameAsOurs(countedOf(person).stream().flatMap(grade -> grade.counted().stream()).toList());
+    }
+
     private List<Grade> countedOf(String person) {
         return rowsOf(person).stream().map(row -> row.grade.lab()).distinct()
             .map(lab -> counted(person, lab).orElseThrow().grade).toList();
@@ -196,11 +200,12 @@ final class Term {
         return ids.size() - Set.copyOf(ids).size();
     }
 
-    /** Returns the notes of a row on whose work it is, on lateness, and on our share of the code or the unjudged tasks. */
+    /** Returns the notes of a row on whose work it is, on lateness, on our code in it, and on the unjudged tasks. */
     String notesInTotals(Row row) {
         return row.grade.state() == Grade.State.MISSING ? ""
             : Stream.concat(ofOrigin(row.grade.origin()),
-                    Stream.of(row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare()))
+                    Stream.of(row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
+                        new SameAsOurs(row.grade.counted()).note()))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" "));
     }
 }

@@ -166,6 +166,12 @@ public final class ReaderProject {
         return given(task) != Given.STUB && ours.wasGiven(task.path(), method.bodyKey()) ? TaskState.OURS : TaskState.READERS;
     }
 
+    /** Returns true if a task has our answer of any release, apart from layout and comments, whoever put it there. */
+    public boolean equalsOurAnswer(Piece task) {
+        var method = methods.get(task.id());
+        return method != null && state(task) != TaskState.OPEN && ours.wasGiven(task.path(), method.bodyKey());
+    }
+
     /** Returns what {@code lab} gave for a task, or null if there is no record. */
     public Given given(Piece task) {
         return record.given().get(task.id());

@@ -155,7 +155,7 @@ public final class TaskJudge {
         var task = verdict.task();
         var test = verdict.decisive();
         return switch (verdict.kind()) {
-            case PASSED -> TaskResult.of(task, State.SOLVED, "");
+            case PASSED -> TaskResult.solved(task, project.equalsOurAnswer(task));
             case FAILED -> TaskResult.of(task, State.FAILING, "fails \"" + test.title() + "\"");
             case OPEN -> TaskResult.of(task, State.OPEN, "");
             case NEEDS_TASK -> TaskResult.of(task, State.NOT_TESTED, "its test needs " + Verdict.titleOf(test.stub()));

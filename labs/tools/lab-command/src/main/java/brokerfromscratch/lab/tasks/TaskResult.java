@@ -3,6 +3,7 @@ package brokerfromscratch.lab.tasks;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.Verdict;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -11,11 +12,13 @@ import java.util.stream.Collectors;
 /**
  * Who wrote one task of a small broker, and whether it is right. Hand-in files and grade books store these components.
  *
- * @param id     such as {@code 33-original}
- * @param method such as {@code Sequences.originalOf}
- * @param remark the reason for the state, or an empty text
+ * @param id         such as {@code 33-original}
+ * @param method     such as {@code Sequences.originalOf}
+ * @param remark     the reason for the state, or an empty text
+ * @param sameAsOurs whether a solved task has our code; null for other tasks, and in files up to release 11
  */
-public record TaskResult(String id, int step, String method, State state, String remark) {
+public record TaskResult(String id, int step, String method, State state, String remark,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Boolean sameAsOurs) {
     /** The remark on an answer of ours that the reader has edited. */
     static final String CHANGED = "changed afterward";
 
@@ -42,6 +45,14 @@ public record TaskResult(String id, int step, String method, State state, String
         public boolean isJudged() {
             return this != NOT_TESTED && this != NOT_FOUND;
         }
+    }
+
+    public TaskResult(String id, int step, String method, State state, String remark) {
+        this(id, step, method, state, remark, null);
+    }
+
+    static TaskResult solved(Piece task, boolean sameAsOurs) {
+        return new TaskResult(task.id(), task.step(), Verdict.titleOf(task), State.SOLVED, "", sameAsOurs);
     }
 
     static TaskResult of(Piece task, State state, String remark) {

@@ -172,6 +172,21 @@ class TaskMarksTest {
         assertThat(printed.toString()).contains("A, 32-a: from 3 of 4 to 1 of 2");
     }
 
+    @Test
+    @DisplayName("show the instructor how many answers are the same as ours, if that is known, and deduct nothing")
+    void sameAsOurs() throws IOException {
+        var tasks = List.of(new TaskResult("31-t0", 1, "Task.t0", SOLVED, "", true),
+            new TaskResult("31-t1", 1, "Task.t1", SOLVED, "", false));
+        run(BY_TASKS, sent("A", "day", tasks));
+        run(BY_TASKS, sent("B", "before release 12", SOLVED, OPEN));
+
+        assertThat(imported("31-a")).contains("A 100.00");
+        assertThat(out.resolve("totals.csv")).content().contains(",same as ours\r\n", "coincide): Task.t0.\",1\r\n")
+            .containsPattern("\"B\".*,\r\n");
+        assertThat(out.resolve("grades.html")).content().contains("<td>2<small>1 the same as ours", SameAsOurs.CAUTION);
+        assertThat(out.resolve("feedback/feedback-A.html")).content().doesNotContain("same as ours");
+    }
+
     private GradeBook book() throws IOException {
         return new GradeBook(out, lab -> List.of());
     }
@@ -200,8 +215,12 @@ class TaskMarksTest {
     private static Grade sent(String name, String folder, TaskResult.State... states) {
         var tasks = IntStream.range(0, states.length)
             .mapToObj(i -> new TaskResult(31 + i / 2 + "-t" + i, 1, "Task.t" + i, states[i], "a reason")).toList();
+        return sent(name, folder, tasks);
+    }
+
+    private static Grade sent(String name, String folder, List<TaskResult> tasks) {
         return new Grade(new Grade.Origin(folder, name + ".zip", Sender.NONE, name, name, "", folder),
-            tasks.isEmpty() ? "02-a" : LABS.get(states.length / 2 - 1), Grade.State.BY_TASKS, Map.of(), List.of(), List.of(),
+            tasks.isEmpty() ? "02-a" : LABS.get(tasks.size() / 2 - 1), Grade.State.BY_TASKS, Map.of(), List.of(), List.of(),
             List.of(), Grade.Copies.NONE, tasks, List.of());
     }
 
