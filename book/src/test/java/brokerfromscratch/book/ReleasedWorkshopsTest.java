@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The samples are the released files that have changed since, each named after the first release that had it. */
@@ -30,7 +29,6 @@ class ReleasedWorkshopsTest {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("keeps all of its parts")
     void everyFile() throws IOException {
         try (var files = Files.list(SAMPLES)) {
