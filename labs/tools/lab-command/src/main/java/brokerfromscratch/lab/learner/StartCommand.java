@@ -7,6 +7,7 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.tasks.StartRequest;
 import brokerfromscratch.lab.tasks.StubRequest;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import brokerfromscratch.lab.tasks.TaskStart;
@@ -91,7 +92,7 @@ public final class StartCommand extends LearnerCommand {
             route.get().open((OwnBrokerLab) lab, stepOrNull, ours);
         } else if (tasks) {
             var target = new Stop(Integer.parseInt(lab.lab()), lab.file().step(stepOrNull).number());
-            new TaskStart(context, target, true, ours).run(OwnBrokerProject.restoring(target, false));
+            new TaskStart(context, StartRequest.ofStep(target, ours)).run(OwnBrokerProject.restoring(target, false));
         } else {
             lab.start(stepOrNull, ours, context);
         }

@@ -29,7 +29,7 @@ final class LostLines {
             var comments = Token.allIn(files.getOrDefault(path, "")).stream().filter(Token::isComment).toList();
             compare(path, project.parts().get(path), project.given().get(path), after.get(path), Statement.wordingOf(comments));
             var mayBeAnswer = project.tasks().stream()
-                .anyMatch(task -> task.path().equals(path) && project.position().has(task) && project.method(task).isEmpty());
+                .anyMatch(task -> task.path().equals(path) && project.mayBeHiddenBySyntaxError(task));
             for (var statement : project.unreadable(path)) {
                 add(path, changed.get(path), statement, mayBeAnswer || !project.ours().wasGiven(path, statement.key()), "");
             }
@@ -51,10 +51,13 @@ final class LostLines {
         var givenKeys = new ArrayList<>(given == null ? List.of() : Statement.keysOf(given.statements()));
         var resultKeys = new ArrayList<>(result == null ? List.of() : Statement.keysOf(result.statements()));
         var isAnswer = project.tasks().stream().anyMatch(task -> project.method(task).orElse(null) == theirs);
+        var mayHaveOtherVersion = isAnswer || project.isFromEarlierRelease();
         for (var statement : theirs.statements()) {
-            var isOurs = givenKeys.remove(statement.key()) || theirs.kind() == Part.Kind.FILE
-                || (isAnswer || project.isFromEarlierRelease()) && project.ours().wasGiven(path, statement.key());
-            add(path, theirs.source(), statement, !resultKeys.remove(statement.key()) && !isOurs, commentsLeft);
+            var isGiven = givenKeys.remove(statement.key());                    // each counterpart counts only once
+            var isKept = resultKeys.remove(statement.key());
+            var wasOnceGiven = mayHaveOtherVersion && project.ours().wasGiven(path, statement.key());
+            var isOurs = isGiven || wasOnceGiven || theirs.kind() == Part.Kind.FILE;
+            add(path, theirs.source(), statement, !isKept && !isOurs, commentsLeft);
         }
         var toGiven = Part.pair(theirs.children(), given == null ? List.of() : given.children());
         var toResult = Part.pair(theirs.children(), result == null ? List.of() : result.children());

@@ -59,15 +59,19 @@ final class MemberMerge {
         var end = Arrays.stream(toTheirs, to, base.size()).filter(index -> index >= 0).min().orElse(theirs.size());
         var between = Statement.keysOf(theirs.subList(first, end));
         var removed = Statement.keysOf(base.subList(from, to));
-        var found = from == to ? -1 : Collections.indexOfSubList(between, removed);
+        var onlyAdds = from == to;
+        var onlyRemoves = !onlyAdds && fresh.isEmpty();
+        var found = onlyAdds ? -1 : Collections.indexOfSubList(between, removed);
+        var hasSameChange = onlyRemoves ? between.isEmpty() : Collections.indexOfSubList(between, Statement.keysOf(fresh)) >= 0;
+        var hasNextStatement = to == base.size() || toTheirs[to] >= 0;
         if (found >= 0) {
             changes.add(new Change(first + found, first + found + removed.size(), fresh));
-        } else if (Collections.indexOfSubList(between, Statement.keysOf(fresh)) >= 0
-                && (from == to || !fresh.isEmpty() || between.isEmpty())) {
-            return;                                 // the reader has made the same change
-        } else if (from == to && (to == base.size() || toTheirs[to] >= 0 || toTheirs[from - 1] >= 0)) {
-            var at = to == base.size() || toTheirs[to] >= 0 ? end : first;
-            changes.add(new Change(at, at, fresh));
+        } else if (hasSameChange) {
+            return;
+        } else if (onlyAdds && hasNextStatement) {
+            changes.add(new Change(end, end, fresh));                           // directly before that statement
+        } else if (onlyAdds && toTheirs[from - 1] >= 0) {
+            changes.add(new Change(first, first, fresh));                       // directly after the previous one
         } else if (overlap == null) {
             overlap = theirs.subList(first, end).stream().filter(each -> !removed.contains(each.key())).findFirst()
                 .orElse(theirs.get(Math.max(0, first - 1)));

@@ -70,7 +70,8 @@ final class Merge {
             return;
         }
         // On Windows and macOS, their server.java is the same file as our Server.java.
-        if (files.keySet().removeIf(path::equalsIgnoreCase) || base != null) {
+        var replacesTheirFile = files.keySet().removeIf(path::equalsIgnoreCase);
+        if (replacesTheirFile || base != null) {
             overlaps.add(new Place(path, 0, "is missing, or isn't the file that you were given"));
         }
         files.put(path, next.source());
@@ -140,9 +141,11 @@ final class Merge {
 
         private void mergeMember(Part mine, Part old, Part ours) {
             var isRestored = restores || restored.contains(path + ours.signature());
+            var isGivenCode = !isWritten.containsKey(ours);
+            var needsMerge = isRestored || !old.text().equals(ours.text());
             if (isWritten.getOrDefault(ours, false)) {
                 edit.replace(mine.start(), mine.end(), ownComments(mine.statements().subList(0, 1), ours.text()), ours.text());
-            } else if (!isWritten.containsKey(ours) && (isRestored || !old.text().equals(ours.text()))) {
+            } else if (isGivenCode && needsMerge) {
                 var merge = new MemberMerge(mine.statements(), old.statements(), ours.statements(), this::isStale);
                 merge.overlap().ifPresent(statement -> overlaps.add(Place.of(path, mine.source(), statement.firstCode())));
                 apply(mine.statements(), isRestored || merge.overlap().isPresent() ? restore(mine, old, ours) : merge);

@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.project;
 
-import brokerfromscratch.lab.pieces.ParsedFile;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Analysis.CompileError;
 import java.util.ArrayList;
@@ -25,7 +24,12 @@ public final class Move {
      * @param unproven   the answers to give up first
      */
     public record Plan(Stop target, List<Piece> stubs, List<Piece> written, boolean restores, boolean mayReplace,
-            List<Piece> unproven) {}
+            List<Piece> unproven) {
+        /** Returns the plan that restores the given code and leaves each task as it is. */
+        public static Plan restoring(Stop target) {
+            return new Plan(target, List.of(), List.of(), true, false, List.of());
+        }
+    }
 
     private final Plan plan;
     private final Analysis analysis;
@@ -57,25 +61,31 @@ public final class Move {
         hasCompiled = error.isEmpty() || analysis.firstError(original.files()).isEmpty();
         causedError = error.filter(any -> hasCompiled);
         overlaps.addAll(merge.overlaps());
-        var isInTheWay = plan.restores() || error.isPresent() || !overlaps.isEmpty() || named.renamed().keySet().stream()
-            .anyMatch(renaming -> written.stream().anyMatch(task -> task.task().method().equals(renaming.to())));
-        if (isInTheWay && undoRenamings()) {
+        if (canUndoRenamings() && needsOurNames()) {
+            undoRenamings();
             attempt();
         }
-        compile();
+        retreatUntilItCompiles();
     }
 
-    /** Gives our members and classes their names back. That can also bring back an answer that seemed to be missing. */
-    private boolean undoRenamings() {
-        if (undoesRenamings || named.renamed().isEmpty()) {
-            return false;
-        }
+    private boolean canUndoRenamings() {
+        return !undoesRenamings && !named.renamed().isEmpty();
+    }
+
+    /** The reader's names for our members stay as long as they aren't in the way. */
+    private boolean needsOurNames() {
+        var writesRenamedTask = named.renamed().keySet().stream()
+            .anyMatch(renaming -> written.stream().anyMatch(task -> task.task().method().equals(renaming.to())));
+        return plan.restores() || error.isPresent() || !overlaps.isEmpty() || writesRenamedTask;
+    }
+
+    /** Gives our members their names back. That can also bring back an answer that seemed to be missing. */
+    private void undoRenamings() {
         var before = named;
         undoesRenamings = true;
         overlaps.addAll(0, before.renamed().values());
         rename(List.copyOf(before.renamed().keySet()));
         written.removeIf(task -> before.method(task).isEmpty() && named.hasWorkIn(task) && plan.target().includes(task));
-        return true;
     }
 
     private void rename(List<Renaming> more) {
@@ -92,69 +102,96 @@ public final class Move {
         error = analysis.firstError(files);
     }
 
-    private void compile() {
-        while (error.isPresent() && (plan.mayReplace() || hasCompiled) && (undoRenamings() || retreatFrom(error.get().place()))) {
+    private void retreatUntilItCompiles() {
+        if (!hasCompiled && !plan.mayReplace()) {
+            return;                                 // the error is the reader's own, and theirs to fix
+        }
+        while (error.isPresent()) {
+            var retreat = smallestRetreatFrom(ErrorSite.of(error.get().place(), files));
+            if (retreat.isEmpty()) {
+                return;
+            }
+            retreat.get().run();
             attempt();
         }
     }
 
-    /** Gives up the least that might remove an error. Returns false if nothing is left. */
-    private boolean retreatFrom(Place place) {
-        var path = place.path();
-        var text = files.get(path);
-        var lineStart = text.lines().limit(Math.max(0, place.line() - 1)).mapToInt(line -> line.length() + 1).sum();
-        var around = PartScanner.partsIn(Map.of(path, text)).get(path).children().stream()
-            .flatMap(type -> Stream.concat(Stream.of(type), type.children().stream()))
-            .filter(part -> part.contains(text.indexOf(place.text(), lineStart))).map(Part::signature).toList();
-        var answer = project.tasks().stream().filter(task -> plan.mayReplace() && task.path().equals(path)
-            && !written.contains(task) && project.method(task).filter(method -> around.contains(method.signature())).isPresent())
-            .findFirst();
-        var own = project.own().stream().filter(each -> each.path().equals(path) && around.contains(each.part().signature()))
-            .findFirst();
-        return answer.filter(plan.unproven()::contains).map(written::add).orElse(false) || own.map(this::drop).orElse(false)
-            || around.size() > 1 && restored.add(path + around.get(1)) || restored.add(path) || restored.addAll(program.keySet())
-            || answer.map(written::add).orElse(false)
-            || plan.mayReplace() && (beginAfresh(Set.of(path)) || beginAfresh(project.files().keySet()));
+    /** Chooses the least that might remove an error and hasn't been tried yet. The cases are in the order of their cost. */
+    private Optional<Runnable> smallestRetreatFrom(ErrorSite site) {
+        var answer = site.taskIn(project).filter(task -> plan.mayReplace() && !written.contains(task));
+        var ownMember = site.ownMemberIn(project);
+        var givenMember = site.member().filter(member -> !restored.contains(member));
+        if (canUndoRenamings()) {
+            return Optional.of(this::undoRenamings);                            // this loses no code
+        }
+        if (answer.filter(plan.unproven()::contains).isPresent()) {
+            return Optional.of(() -> written.add(answer.get()));                // it hasn't passed, so it's the likely cause
+        }
+        if (ownMember.isPresent()) {
+            return Optional.of(() -> continueWith(without(ownMember.get())));
+        }
+        if (givenMember.isPresent()) {
+            return Optional.of(() -> restored.add(givenMember.get()));
+        }
+        if (!restored.contains(site.path())) {
+            return Optional.of(() -> restored.add(site.path()));                // the cause may be a field or an import
+        }
+        if (!restored.containsAll(program.keySet())) {
+            return Optional.of(() -> restored.addAll(program.keySet()));        // or a declaration in another file
+        }
+        if (answer.isPresent()) {
+            return Optional.of(() -> written.add(answer.get()));                // it has passed, but doesn't fit our code
+        }
+        if (!plan.mayReplace()) {
+            return Optional.empty();
+        }
+        return Stream.of(Set.of(site.path()), project.files().keySet())
+            .filter(paths -> !withOnlyAnswersIn(paths).equals(project.files())).findFirst()
+            .map(paths -> () -> beginAfresh(paths));
     }
 
-    private boolean drop(OwnMember member) {
+    private Map<String, String> without(OwnMember member) {
         var texts = new TreeMap<>(project.files());
         var part = member.part();
         texts.put(member.path(), part.source().substring(0, part.start()) + part.source().substring(part.end()));
         if (project.parts().get(member.path()).children().equals(List.of(part))) {
             texts.remove(member.path());
         }
-        return continueWith(texts);
+        return texts;
     }
 
-    /** Keeps only the answers of these files. */
-    private boolean beginAfresh(Set<String> paths) {
+    private void beginAfresh(Set<String> paths) {
+        project.tasks().stream().filter(task -> paths.contains(task.path()) && readableAnswer(task).isEmpty())
+            .forEach(written::add);
+        continueWith(withOnlyAnswersIn(paths));
+    }
+
+    /** Returns the project with these files as we gave them, apart from the reader's answers. */
+    private Map<String, String> withOnlyAnswersIn(Set<String> paths) {
         var texts = new TreeMap<>(project.files());
         paths.forEach(path -> texts.compute(path, (any, text) -> Optional.ofNullable(project.given().get(path))
             .map(Part::source).orElse(null)));
         for (var task : project.tasks().stream().filter(each -> paths.contains(each.path())).toList()) {
-            var answer = project.method(task).map(Part::text)
-                .filter(text -> ParsedFile.of("class A {" + text + "\n}").errorLine() == 0);
-            if (answer.isEmpty()) {
-                written.add(task);
-            }
-            answer.ifPresent(theirs -> project.ours().methodIn(project.given(), task)
+            readableAnswer(task).ifPresent(theirs -> project.ours().methodIn(project.given(), task)
                 .ifPresent(ours -> texts.compute(task.path(), (path, text) -> text.replace(ours.text(), theirs))));
         }
-        return continueWith(texts);
+        return texts;
     }
 
-    private boolean continueWith(Map<String, String> texts) {
-        var isNew = !texts.equals(project.files());
+    private Optional<String> readableAnswer(Piece task) {
+        return project.method(task).map(Part::text).filter(SyntaxRepair::isMembers);
+    }
+
+    private void continueWith(Map<String, String> texts) {
         project = project.with(texts, project.record());
-        return isNew;
     }
 
     /** Writes the methods of these tasks, too. */
     public void replace(List<Piece> tasks) {
-        if (written.addAll(tasks)) {
+        if (!written.containsAll(tasks)) {
+            written.addAll(tasks);
             attempt();
-            compile();
+            retreatUntilItCompiles();
         }
     }
 
@@ -184,7 +221,8 @@ public final class Move {
 
     /** Returns true if the reader's method of this task is in the files, whether it has an answer or not. */
     public boolean keeps(Piece task) {
-        return !written.contains(task) && project.method(task).isPresent() && (plan.target().includes(task) || !plan.restores());
+        var leaves = plan.restores() && !plan.target().includes(task);
+        return project.method(task).isPresent() && !written.contains(task) && !leaves;
     }
 
     /** Returns the reader's edits that a plain merge can't keep. */
@@ -195,6 +233,11 @@ public final class Move {
     /** Returns the error of a plain merge, if the project compiled before it. */
     public Optional<CompileError> causedError() {
         return causedError;
+    }
+
+    /** Returns true if the project compiled before, and no longer does. */
+    public boolean breaksProject() {
+        return causedError.isPresent() && error.isPresent();
     }
 
     /** Returns the error that the files still have. */

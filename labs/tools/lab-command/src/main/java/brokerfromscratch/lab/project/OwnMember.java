@@ -16,10 +16,14 @@ record OwnMember(String path, String owner, Part part) {
         for (int index = 0; index < needed.size(); index++) {
             var known = needed.get(index);
             all.stream().filter(each -> !needed.contains(each))
-                .filter(each -> each.isNamedIn(known.part) || known.part.kind() == Part.Kind.FIELD && known.isNamedIn(each.part))
+                .filter(each -> each.isNamedIn(known.part) || each.maySet(known))
                 .forEach(needed::add);
         }
         return needed;
+    }
+
+    private boolean maySet(OwnMember other) {
+        return other.part.kind() == Part.Kind.FIELD && other.isNamedIn(part);
     }
 
     private boolean isNamedIn(Part code) {

@@ -56,9 +56,11 @@ public final class ReaderProject {
     /** Before its step, a method with a task's name may be a helper, or the printed method that the task will replace. */
     private Optional<Part> find(Piece task) {
         var printed = codeOf(String.join("\n", task.removed()));
-        return ours.methodIn(parts, task)
-            .filter(method -> position.has(task) ? given(task) != null || !printed.equals(method.code())
-            : printed.isEmpty() && method.signature().equals(ours.method(task).signature()));
+        var namesake = ours.methodIn(parts, task);
+        if (position.has(task)) {
+            return namesake.filter(method -> given(task) != null || !printed.equals(method.code()));
+        }
+        return namesake.filter(method -> printed.isEmpty() && method.signature().equals(ours.method(task).signature()));
     }
 
     private void findOwn(String path, Part parent, List<Part> givenChildren) {
@@ -106,8 +108,9 @@ public final class ReaderProject {
 
     /** Returns true if a file is from an earlier step, or the reader has typed this step's pieces only up to a task. */
     public boolean isIncomplete() {
-        return !position.behind().isEmpty() || tasks().stream().anyMatch(task -> Stop.of(task).equals(position.step())
-            && state(task) == TaskState.ABSENT && given(task) == null && syntaxErrors().isEmpty());
+        var lacksTask = syntaxErrors().isEmpty() && tasks().stream()
+            .anyMatch(task -> Stop.of(task).equals(position.step()) && state(task) == TaskState.ABSENT && given(task) == null);
+        return lacksTask || !position.behind().isEmpty();
     }
 
     public boolean hasOtherDesign() {
@@ -127,7 +130,7 @@ public final class ReaderProject {
     public List<String> outdated() {
         var changed = ours.changes().after(record.release());
         return ours.pieces().all().stream().filter(piece -> changed.contains(piece.id()) && position.has(piece))
-            .filter(piece -> parts.containsKey(piece.path()) && (!piece.isTask() || state(piece) == TaskState.OURS))
+            .filter(piece -> parts.containsKey(piece.path())).filter(piece -> !piece.isTask() || state(piece) == TaskState.OURS)
             .filter(this::isMissing).map(Piece::path).distinct().toList();
     }
 
@@ -174,8 +177,17 @@ public final class ReaderProject {
     /** Returns true if the reader has answered a task, or has written anything into its stub. */
     public boolean hasWorkIn(Piece task) {
         var method = methods.get(task.id());
-        return state(task) == TaskState.READERS || state(task) == TaskState.OPEN && (!ours.wasGiven(task.path(), method.bodyKey())
-            || method.body().stream().anyMatch(each -> !ours.ownComments(task.path(), each).isEmpty()));
+        return switch (state(task)) {
+            case READERS -> true;
+            case OPEN -> !ours.wasGiven(task.path(), method.bodyKey())
+                || method.body().stream().anyMatch(each -> !ours.ownComments(task.path(), each).isEmpty());
+            case OURS, ABSENT -> false;
+        };
+    }
+
+    /** Returns true if the method of a task should be there, but can't be found in a file that has a syntax error. */
+    public boolean mayBeHiddenBySyntaxError(Piece task) {
+        return repairs.containsKey(task.path()) && position.has(task) && state(task) == TaskState.ABSENT;
     }
 
     /** Returns a hash of an answer and the reader's members that it needs. Layout and comments don't change it. */

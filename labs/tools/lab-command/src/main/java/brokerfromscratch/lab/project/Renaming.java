@@ -87,7 +87,8 @@ public record Renaming(String path, String owner, String from, String to) {
                 var isUse = tree instanceof IdentifierTree || tree instanceof MemberSelectTree
                     || tree instanceof MemberReferenceTree;
                 var isDeclaration = tree instanceof ClassTree || tree instanceof MethodTree || tree instanceof VariableTree;
-                if ((isUse || isDeclaration) && isRenamed(trees.getElement(new TreePath(getCurrentPath(), tree)))) {
+                var hasName = isUse || isDeclaration;
+                if (hasName && isRenamed(trees.getElement(new TreePath(getCurrentPath(), tree)))) {
                     var start = positions.getStartPosition(unit, tree);
                     var end = positions.getEndPosition(unit, tree);
                     tokens.stream().filter(token -> token.text().equals(from) && start <= token.start() && token.end() <= end)

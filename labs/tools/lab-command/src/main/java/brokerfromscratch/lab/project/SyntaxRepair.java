@@ -17,6 +17,11 @@ record SyntaxRepair(ParsedFile rest, int errorLine, List<Statement> dropped) {
     /** The start of a line that is indented once and follows a blank line, or the last brace of the file. */
     private static final Pattern BOUNDARY = Pattern.compile("(?<=\n\n)(?=( {2}| {4}|\t)[^\\s}])|(?=}\\s*\\z)");
 
+    /** Returns true if a text can be parsed as the body of a class. */
+    static boolean isMembers(String text) {
+        return ParsedFile.of("class A {" + text + "\n}").errorLine() == 0;
+    }
+
     static SyntaxRepair of(ParsedFile broken) {
         var text = broken.text();
         var withBothSides = ParsedFile.of(text.replaceAll("(?m)^(<{7}|={7}|>{7}).*", ""));     // of a conflict in Git

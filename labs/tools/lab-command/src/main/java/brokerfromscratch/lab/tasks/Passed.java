@@ -24,9 +24,12 @@ public record Passed(ReaderProject project, Progress progress) {
         return new Passed(context.course().ownBroker().read(), context.progress());
     }
 
-    public boolean has(Piece task) {
-        return project.state(task) != TaskState.OPEN && (needsNoTest(task)
-            || project.checksum(task).equals(progress.task(task).green()) || hadInEarlierRelease(task));
+    /** Returns true if a task doesn't hold the learner back. */
+    public boolean isSettled(Piece task) {
+        if (project.state(task) == TaskState.OPEN) {
+            return false;
+        }
+        return needsNoTest(task) || project.checksum(task).equals(progress.task(task).green()) || hadInEarlierRelease(task);
     }
 
     /** Returns true if the quick tests have passed, or {@code lab start} has accepted this answer before. */
@@ -35,25 +38,28 @@ public record Passed(ReaderProject project, Progress progress) {
         return checksum.equals(progress.task(task).quick()) || checksum.equals(project.record().passed().get(task.id()));
     }
 
-    /** The same as {@link #has}, but the answer may have been edited since. */
-    boolean hadOnce(Piece task) {
+    /** The same as {@link #isSettled}, but the answer may have been edited since. */
+    boolean wasEverSettled(Piece task) {
         var saved = progress.task(task);
-        return has(task) || Stream.of(project.record().passed().get(task.id()), saved.quick(), saved.green())
+        return isSettled(task) || Stream.of(project.record().passed().get(task.id()), saved.quick(), saved.green())
             .anyMatch(checksum -> checksum != null && !checksum.isEmpty());
     }
 
     /** Those releases didn't save which code had passed. Their quick tests count only for the steps that were left behind. */
     private boolean hadInEarlierRelease(Piece task) {
         var saved = progress.task(task);
-        return saved.green() == null && !project.record().passed().containsKey(task.id())
-            && (saved.untestedStep() == null && progress.lab(String.valueOf(task.lab())).wasEverGreen(task.step())
-                || saved.passed() != null && Stop.of(task).comesBefore(project.position().step()));
+        if (saved.green() != null || project.record().passed().containsKey(task.id())) {
+            return false;
+        }
+        var wasGreen = saved.untestedStep() == null && progress.lab(String.valueOf(task.lab())).wasEverGreen(task.step());
+        var hadPassed = saved.passed() != null && Stop.of(task).comesBefore(project.position().step());
+        return wasGreen || hadPassed;
     }
 
     /** Returns the tasks that the learner has yet to settle, in the order of the book. */
     public List<Piece> pending() {
         return project.tasks().stream().filter(project.position().step()::includes).filter(this::isTheirs)
-            .filter(task -> !has(task)).toList();
+            .filter(task -> !isSettled(task)).toList();
     }
 
     /** Returns true for a stub, an answer of the learner's, and one that they have removed or renamed. */
@@ -80,11 +86,17 @@ public record Passed(ReaderProject project, Progress progress) {
     ProjectRecord asRecord() {
         var record = project.record().at(project.position().step(), project.record().release());
         for (var task : project.tasks().stream().filter(record.step()::includes).toList()) {
-            if (project.state(task) == TaskState.OPEN || project.given(task) == null && project.state(task) != TaskState.ABSENT) {
+            var isUnrecorded = project.given(task) == null && project.state(task) != TaskState.ABSENT;
+            if (isUnrecorded || project.state(task) == TaskState.OPEN) {
                 record = record.withGiven(task, isTheirs(task) ? Given.STUB : Given.ANSWER);
             }
-            record = isTheirs(task) && has(task) ? record.withPassed(task, project.checksum(task)) : record;
+            record = withVerdict(record, task, project.checksum(task));
         }
         return record;
+    }
+
+    /** Returns a record that has the verdict on the learner's answer, under this checksum. */
+    ProjectRecord withVerdict(ProjectRecord record, Piece task, String checksum) {
+        return isTheirs(task) && isSettled(task) ? record.withPassed(task, checksum) : record;
     }
 }

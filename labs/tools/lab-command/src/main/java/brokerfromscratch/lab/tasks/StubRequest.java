@@ -54,7 +54,9 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
                 + " has a syntax error. Nothing has changed. Fix it first");
         } else if (project.state(task) == TaskState.ABSENT) {
             throw new LabException("your project doesn't have %s, which is a task of step %s".formatted(name, Stop.of(task)));
-        } else if (project.state(task) == TaskState.OPEN || project.hasWorkIn(task) && project.given(task) != Given.ANSWER) {
+        }
+        var isOwnAnswer = project.hasWorkIn(task) && project.given(task) != Given.ANSWER;
+        if (isOwnAnswer || project.state(task) == TaskState.OPEN) {
             throw new LabException("nothing has changed, because %s at %s:%d is %s".formatted(name, task.file(),
                 project.lineOf(task), project.state(task) == TaskState.OPEN ? "already open" : "your own answer"));
         }

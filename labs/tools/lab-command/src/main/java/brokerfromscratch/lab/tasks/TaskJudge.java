@@ -185,7 +185,8 @@ public final class TaskJudge {
         var reached = matching(project.tasks(), step::includes);
         var hasLostAll = reached.size() > 1 && project.syntaxErrors().isEmpty()
             && reached.stream().allMatch(task -> project.state(task) == TaskState.ABSENT);
-        return (step.equals(Stop.BEGINNING) || project.record().pace() == Pace.DESIGN || hasLostAll) && project.hasOwnCode();
+        var hasLeftOurDesign = step.equals(Stop.BEGINNING) || project.record().pace() == Pace.DESIGN || hasLostAll;
+        return hasLeftOurDesign && project.hasOwnCode();
     }
 
     private TaskResult absent(Piece task) {
@@ -195,7 +196,8 @@ public final class TaskJudge {
         } else if (step.includes(task) && project.syntaxErrors().containsKey(task.path())) {
             return TaskResult.of(task, State.NOT_FOUND, task.file() + " has a syntax error");
         }
-        var isPassedOver = Stop.of(task).comesBefore(step) || step.includes(task) && project.given(task) != null;
+        var wasGiven = step.includes(task) && project.given(task) != null;
+        var isPassedOver = Stop.of(task).comesBefore(step) || wasGiven;
         return isPassedOver ? TaskResult.of(task, State.NOT_FOUND, "the project continues without this method")
             : TaskResult.of(task, State.OPEN, "not reached yet");
     }

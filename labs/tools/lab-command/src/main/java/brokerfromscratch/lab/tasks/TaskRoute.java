@@ -105,7 +105,7 @@ public final class TaskRoute {
         var passed = Passed.of(context);
         var tasks = shared.pieces().tasks().stream().filter(task -> String.valueOf(task.lab()).equals(lab.lab())).toList();
         return "%d of %d tasks".formatted(tasks.stream().filter(task -> passed.project().state(task) == TaskState.READERS
-            && passed.project().given(task) != Given.ANSWER && passed.has(task)).count(), tasks.size());
+            && passed.project().given(task) != Given.ANSWER && passed.isSettled(task)).count(), tasks.size());
     }
 
     public List<Piece> pending() {
@@ -121,7 +121,10 @@ public final class TaskRoute {
 
     /** Returns true if {@link #goOn} would bring new code without waiting for a task. */
     public boolean canGoOn() {
-        return shared.read().isIncomplete() || pending().isEmpty() && next().isPresent() && obstacle().isEmpty();
+        if (shared.read().isIncomplete()) {
+            return true;
+        }
+        return pending().isEmpty() && next().isPresent() && obstacle().isEmpty();
     }
 
     /** Returns the tasks that would get our answers on the way to a later lab. */
@@ -220,11 +223,22 @@ public final class TaskRoute {
             throw new LabException(reason);
         });
         var here = here();
-        var stays = !withOurs && shared.read().isIncomplete();
-        if (stays || withOurs || new TaskGate(context, here).letsPass() && next().isPresent()) {
-            new TaskStart(context, stays ? here : next().orElse(here), false, withOurs).run(LearnerContext.type("start"));
-            return;
+        var typed = LearnerContext.type("start");
+        if (withOurs) {
+            new TaskStart(context, StartRequest.onward(next().orElse(here), true)).run(typed);
+        } else if (shared.read().isIncomplete()) {
+            new TaskStart(context, StartRequest.onward(here, false)).run(typed);
+        } else {
+            var hasPassed = new TaskGate(context, here).letsPass();
+            if (hasPassed && next().isPresent()) {
+                new TaskStart(context, StartRequest.onward(next().get(), false)).run(typed);
+            } else {
+                stayAt(here);
+            }
         }
+    }
+
+    private void stayAt(Stop here) throws IOException {
         if (!shared.read().position().isRecorded() || ProjectRecord.in(shared.sources()).isEmpty()) {
             shared.save(Passed.of(context).asRecord().withPace(Pace.TASKS));
         }
@@ -254,12 +268,16 @@ public final class TaskRoute {
     public void open(OwnBrokerLab lab, Integer stepOrNull, boolean withOurs) throws IOException {
         var here = here();
         var typed = LearnerContext.type("start", lab.lab());
+        var isLater = here.lab() < numberOf(lab);
+        var canJump = isLater && !shared.read().hasOtherDesign();
+        var hasWorkLeft = !hasPassedLab() || !pending().isEmpty();
+        var isInProgress = here.lab() == numberOf(lab) && hasWorkLeft;
         if (stepOrNull != null) {
-            new TaskStart(context, new Stop(numberOf(lab), lab.file().step(stepOrNull).number()), true, withOurs)
-                .run(typed + " " + stepOrNull);
-        } else if (shared.isEmpty() || here.lab() < numberOf(lab) && !shared.read().hasOtherDesign()) {
-            new TaskStart(context, firstStopOf(lab), false, withOurs).run(typed);
-        } else if (here.lab() < numberOf(lab) || here.lab() == numberOf(lab) && !(hasPassedLab() && pending().isEmpty())) {
+            var target = new Stop(numberOf(lab), lab.file().step(stepOrNull).number());
+            new TaskStart(context, StartRequest.ofStep(target, withOurs)).run(typed + " " + stepOrNull);
+        } else if (shared.isEmpty() || canJump) {
+            new TaskStart(context, StartRequest.onward(firstStopOf(lab), withOurs)).run(typed);
+        } else if (isLater || isInProgress) {
             progress.started(String.valueOf(here.lab()));
             goOn(withOurs);
         } else {

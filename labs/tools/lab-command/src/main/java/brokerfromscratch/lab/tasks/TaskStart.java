@@ -19,174 +19,152 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 
 /**
- * Takes the learner's project to the end of a step, with a stub for each of that step's tasks. Going forward adds only what the
- * steps in between change. Naming the current step or an earlier one also restores the given code.
+ * Takes the learner's project to the end of a step. {@link StartPlan} decides what happens to each task, and a {@link Move} works
+ * that out in memory. This class then either refuses, or writes the files and the record. Each instance runs once.
  */
 public final class TaskStart {
     private final LearnerContext context;
     private final OwnBrokerLab lab;
+    private final StartRequest request;
     private final Stop target;
-    private final boolean withOurs;
     private final Passed passed;
-    private final ReaderProject project;
-    private final boolean isForward;
-    private final boolean opensStep;                // otherwise the project stays at its step, whose tasks are like earlier ones
-    private final boolean restores;
+    private final ReaderProject project;                            // as it was before
+    private final StartPlan plan;
+    private final List<Piece> solved = new ArrayList<>();           // the answers that this command has tested with success
+    private final List<Piece> returned = new ArrayList<>();         // those that it has brought back from a saved copy
 
-    /**
-     * @param isNamed  true if the learner has typed the step's number
-     * @param withOurs true to replace the answers that don't pass, and whatever else is in the way
-     */
-    public TaskStart(LearnerContext context, Stop target, boolean isNamed, boolean withOurs) {
+    public TaskStart(LearnerContext context, StartRequest request) {
         this.context = context;
-        this.target = target;
-        this.withOurs = withOurs;
+        this.request = request;
+        target = request.target();
         lab = context.course().ownBrokerLab(target.lab());
         passed = Passed.of(context);
         project = passed.project();
-        isForward = project.position().step().comesBefore(target);
-        opensStep = isForward || isNamed;
-        restores = isNamed && !isForward || project.hasOtherDesign() || withOurs && !context.hasPace(Pace.TASKS);
+        plan = new StartPlan(request, passed, context.hasPace(Pace.TASKS));
     }
 
     /** @param typed the command, for the advice to repeat it with {@code --ours} */
     public void run(String typed) throws IOException {
-        var text = new TaskStartText(context, passed, target, this::isCurrent);
+        var text = new TaskStartText(context, passed, target, plan::isCurrent);
         requireReadable(typed);
         Move move;
-        var returned = new ArrayList<Piece>();
-        var solved = new ArrayList<Piece>();
         try (var analysis = new Analysis(Analysis.jarsOf(Errors.class, Logger.class))) {
-            move = new Move(project, new Move.Plan(target, tasks(this::getsStub), tasks(this::isWritten), restores, withOurs,
-                tasks(task -> !passed.has(task))), analysis);
-            if (!withOurs && !isHarmless(move)) {
-                var remedy = opensStep ? typed + " --ours" : OwnBrokerProject.restoring(target, true);
-                throw new LabException(text.refusal(move, remedy));
-            } else if (withOurs && context.hasPace(Pace.TASKS)) {
-                solved.addAll(replaceFailing(move, analysis));
+            move = new Move(project, plan.forMove(), analysis);
+            if (!plan.allows(move)) {
+                throw new LabException(text.refusal(move, plan.forcing(typed)));
             }
-            for (var copy : savedAnswers().entrySet()) {
-                returned.addAll(move.addAnswers(lab.shared().read(lab.aside().resolve(copy.getKey()),
-                    copy.getValue().stream().collect(Collectors.toMap(Piece::id, any -> Given.STUB))), copy.getValue()));
+            if (request.wantsOurAnswers()) {
+                replaceFailing(move, analysis);
             }
+            bringBackSavedAnswers(move);
         }
-        var record = passed.asRecord();
         var copy = lab.shared().write(project, move.files(), lab);
-        save(record, move, returned, solved, copy);
+        saveRecord(move, copy);
         new LabStart(lab, context).begin();
-        text.sayWhatHappened(move, returned, copy, restores);
+        text.sayWhatHappened(move, returned, copy, plan.restores());
         text.sayWhatToWrite();
     }
 
     private void requireReadable(String typed) {
         var excess = OwnBrokerProject.excessIn(lab.sourceRoot());
-        if (excess.isPresent() && !withOurs) {
+        if (excess.isPresent() && !request.withOurs()) {
             throw new LabException("%s.%nNothing has changed. To go on without that file: %s --ours"
                 .formatted(excess.get(), typed));
         }
         excess.ifPresent(reason -> context.terminal().say("Nothing is kept of %s.", reason));
     }
 
-    /** Code from an earlier release is no reason to refuse, as long as none of the learner's own is lost with it. */
-    private boolean isHarmless(Move move) {
-        var isBroken = move.causedError().isPresent() && move.error().isPresent();
-        var mayHideAnswer = project.tasks().stream().anyMatch(task -> project.syntaxErrors().containsKey(task.path())
-            && project.position().has(task) && project.state(task) == TaskState.ABSENT);
-        if (isBroken || mayHideAnswer) {
-            return false;
-        }
-        return restores || move.overlaps().isEmpty() && move.causedError().isEmpty()
-            || project.isFromEarlierRelease() && !move.undoesRenamings() && move.lost().isEmpty();
-    }
-
-    private boolean isCurrent(Piece task) {
-        return opensStep && Stop.of(task).equals(target);
-    }
-
-    /** A task that the learner was once given as a stub never gets our answer unless they ask for it or jump over it. */
-    private boolean getsStub(Piece task) {
-        var isLost = project.state(task) == TaskState.ABSENT && project.position().step().includes(task);
-        return isCurrent(task) || !withOurs && isLost
-            && (project.given(task) == Given.STUB || project.given(task) == null && Stop.of(task).equals(target));
-    }
-
-    private boolean isWritten(Piece task) {
-        if (!target.includes(task)) {
-            return restores;
-        }
-        return switch (project.state(task)) {
-            case ABSENT -> project.position().has(task)
-                && (restores || project.given(task) == null || withOurs && !passed.has(task));
-            case OURS -> isCurrent(task) || restores && project.outdated().contains(task.path());
-            case OPEN -> !isCurrent(task) && (withOurs || isForward && !project.hasWorkIn(task));
-            case READERS -> !isCurrent(task) && withOurs && !context.hasPace(Pace.TASKS) && !passed.hadOnce(task);
-        };
-    }
-
-    /**
-     * Tests each answer that is new or was edited since it passed, and returns those that pass. One that fails gets a second try
-     * beside the restored given code, because an edit there can fail a right answer.
-     */
-    private List<Piece> replaceFailing(Move move, Analysis analysis) throws IOException {
+    /** An answer that fails gets a second try beside the restored given code, because an edit there can fail a right answer. */
+    private void replaceFailing(Move move, Analysis analysis) throws IOException {
         var moved = project.with(move.files(), project.record().at(target, project.record().release()));
-        var failing = new ArrayList<>(tasks(task -> target.includes(task) && !isCurrent(task) && move.keeps(task)
-            && moved.state(task) == TaskState.READERS && !passed.has(task)));
-        var tested = List.copyOf(failing);
-        var work = lab.home().resolve("target/lab/start");
-        failing.removeAll(new TaskJudge(lab, moved, work).solvedOf(tested));
-        if (!failing.isEmpty()) {
-            var restored = new Move(moved, new Move.Plan(target, List.of(), List.of(), true, false, List.of()), analysis).files();
-            failing.removeAll(new TaskJudge(lab, moved.with(restored, moved.record()), work)
-                .solvedOf(restored.equals(moved.files()) ? List.of() : List.copyOf(failing)));
-        }
-        move.replace(failing);
-        return tested.stream().filter(task -> !failing.contains(task)).toList();
-    }
-
-    /** Returns the tasks whose answers left the project when it went back, by the copy that has them. */
-    private Map<String, List<Piece>> savedAnswers() {
-        return tasks(task -> target.includes(task) && !project.hasWorkIn(task) && context.progress().task(task).savedIn() != null)
-            .stream().collect(Collectors.groupingBy(task -> context.progress().task(task).savedIn(), TreeMap::new,
-                Collectors.toList()));
-    }
-
-    private void save(ProjectRecord before, Move move, List<Piece> returned, List<Piece> solved, Optional<Path> copy)
-            throws IOException {
-        var after = project.with(move.files(), before.at(target, before.release()));
-        var record = after.record();
-        var savedIn = new HashMap<Piece, String>();
-        for (var task : project.tasks()) {
-            var earlierCopy = returned.contains(task) || move.keeps(task) && project.hasWorkIn(task) ? null
-                : context.progress().task(task).savedIn();
-            var leaves = !target.includes(task) && project.hasWorkIn(task) && !move.keeps(task);
-            savedIn.put(task, leaves ? copy.map(folder -> folder.getFileName().toString()).orElse(null) : earlierCopy);
-            if (move.keeps(task) && (solved.contains(task) || passed.isTheirs(task) && passed.has(task))) {
-                record = record.withPassed(task, after.checksum(task));
-            } else if (returned.contains(task)) {
-                record = after.given(task) == null ? record.withGiven(task, Given.STUB) : record;
-            } else if (!move.keeps(task) && after.state(task) != TaskState.ABSENT) {
-                record = record.withGiven(task, after.state(task) == TaskState.OPEN ? Given.STUB : Given.ANSWER);
-            } else if (!target.includes(task) && savedIn.get(task) == null) {
-                record = record.withGiven(task, null);
+        var answers = plan.tasks(task -> target.includes(task) && move.keeps(task) && moved.state(task) == TaskState.READERS);
+        var doubtful = answers.stream().filter(task -> plan.ofTheirAnswer(task) == StartPlan.Fate.MUST_PASS).toList();
+        solved.addAll(judgeOf(moved).solvedOf(doubtful));
+        if (!solved.containsAll(doubtful)) {
+            var restored = new Move(moved, Move.Plan.restoring(target), analysis).files();
+            if (!restored.equals(moved.files())) {
+                solved.addAll(judgeOf(moved.with(restored, moved.record())).solvedOf(unsolvedOf(doubtful)));
             }
         }
-        var isRefreshed = restores || after.outdated().isEmpty();
-        record = record.at(target, isRefreshed ? lab.shared().ours().changes().latest() : record.release());
-        lab.shared().save(record.withPace(context.pace().orElse(null)));
-        context.progress().changeTasks(project.tasks().stream().filter(task -> target.includes(task) || savedIn.get(task) != null)
-            .toList(), (task, old) -> old.afterStart(savedIn.get(task)));
+        move.replace(unsolvedOf(doubtful));
     }
 
-    private List<Piece> tasks(Predicate<Piece> which) {
-        return project.tasks().stream().filter(which).toList();
+    private TaskJudge judgeOf(ReaderProject candidate) {
+        return new TaskJudge(lab, candidate, lab.home().resolve("target/lab/start"));
+    }
+
+    private List<Piece> unsolvedOf(List<Piece> tasks) {
+        return tasks.stream().filter(task -> !solved.contains(task)).toList();
+    }
+
+    /** Adds the answers that left the project when it went back, unless the learner has written new ones. */
+    private void bringBackSavedAnswers(Move move) throws IOException {
+        var byCopy = plan.tasks(task -> target.includes(task) && !project.hasWorkIn(task) && savedIn(task) != null).stream()
+            .collect(Collectors.groupingBy(this::savedIn, TreeMap::new, Collectors.toList()));
+        for (var copy : byCopy.entrySet()) {
+            var given = copy.getValue().stream().collect(Collectors.toMap(Piece::id, any -> Given.STUB));
+            returned.addAll(move.addAnswers(lab.shared().read(lab.aside().resolve(copy.getKey()), given), copy.getValue()));
+        }
+    }
+
+    private String savedIn(Piece task) {
+        return context.progress().task(task).savedIn();
+    }
+
+    // ---- the record ----
+
+    private void saveRecord(Move move, Optional<Path> copy) throws IOException {
+        var record = passed.asRecord().at(target, project.record().release());
+        var after = project.with(move.files(), record);
+        var copies = new HashMap<Piece, String>();
+        for (var task : project.tasks()) {
+            copyWithAnswer(task, move, copy).ifPresent(name -> copies.put(task, name));
+            record = move.keeps(task) ? withKept(record, task, after)
+                : withReplaced(record, task, after, copies.containsKey(task));
+        }
+        if (plan.restores() || after.outdated().isEmpty()) {
+            record = record.at(target, lab.shared().ours().changes().latest());
+        }
+        lab.shared().save(record.withPace(context.pace().orElse(null)));
+        context.progress().changeTasks(plan.tasks(task -> target.includes(task) || copies.containsKey(task)),
+            (task, old) -> old.afterStart(copies.get(task)));
+    }
+
+    /** Returns the name of the saved copy from which the learner's answer is still to come back. */
+    private Optional<String> copyWithAnswer(Piece task, Move move, Optional<Path> newCopy) {
+        var isKept = project.hasWorkIn(task) && move.keeps(task);
+        if (isKept || returned.contains(task)) {
+            return Optional.empty();                // it's in the project
+        }
+        if (project.hasWorkIn(task) && !target.includes(task)) {
+            return newCopy.map(folder -> folder.getFileName().toString());      // it has just left
+        }
+        return Optional.ofNullable(savedIn(task));
+    }
+
+    /** A verdict follows the answer, whose checksum changes if one of its helpers had to be renamed. */
+    private ProjectRecord withKept(ProjectRecord record, Piece task, ReaderProject after) {
+        if (solved.contains(task)) {
+            return record.withPassed(task, after.checksum(task));
+        }
+        return passed.withVerdict(record, task, after.checksum(task));
+    }
+
+    private ProjectRecord withReplaced(ProjectRecord record, Piece task, ReaderProject after, boolean isSetAside) {
+        if (returned.contains(task)) {
+            return after.given(task) == null ? record.withGiven(task, Given.STUB) : record;     // with its old verdict
+        }
+        return switch (after.state(task)) {
+            case OPEN -> record.withGiven(task, Given.STUB);
+            case OURS, READERS -> record.withGiven(task, Given.ANSWER);
+            case ABSENT -> target.includes(task) || isSetAside ? record : record.withGiven(task, null);
+        };
     }
 }

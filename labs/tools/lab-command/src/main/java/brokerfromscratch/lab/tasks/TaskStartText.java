@@ -93,9 +93,10 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         for (var task : project.tasks().stream().filter(each -> !quiet.contains(each)).toList()) {
             var title = Verdict.titleOf(task);
             var state = now.project().state(task);
-            if (returned.contains(task) || move.keeps(task) && project.hasWorkIn(task)) {
+            var isKept = move.keeps(task) && project.hasWorkIn(task);
+            if (isKept || returned.contains(task)) {
                 say("  %-7s %s%s", state == TaskState.OPEN ? "begun" : "yours", title, state == TaskState.OPEN
-                    ? ", which still throws \"Your turn\"" : now.has(task) ? "" : ", which hasn't passed yet");
+                    ? ", which still throws \"Your turn\"" : now.isSettled(task) ? "" : ", which hasn't passed yet");
             } else if (!target.includes(task) && project.hasWorkIn(task)) {
                 say("  saved   %s: it comes back from that copy with step %s", title, Stop.of(task));
             } else if (target.includes(task) && state != TaskState.ABSENT) {
@@ -110,7 +111,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
     private String remarkOnReplaced(Piece task) {
         if (before.project().hasWorkIn(task)) {
             return ", which has replaced yours at %s:%d%s".formatted(task.file(), before.project().lineOf(task),
-                before.hadOnce(task) && !before.has(task) ? ". That was edited since it passed, and now fails" : "");
+                before.wasEverSettled(task) && !before.isSettled(task) ? ". That was edited since it passed, and now fails" : "");
         }
         return Optional.ofNullable(context.progress().task(task).savedIn()).map(lab().aside()::resolve).filter(Files::exists)
             .map(copy -> "; yours stays in " + context.repository().show(copy)).orElse("");

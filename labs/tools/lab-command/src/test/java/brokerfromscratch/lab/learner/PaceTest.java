@@ -20,6 +20,7 @@ import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.StartRequest;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.ByteArrayOutputStream;
@@ -125,7 +126,7 @@ class PaceTest {
     void savedMeanwhile() throws Exception {
         start("--tasks");
         var context = LearnerContext.at(course.repository(), Terminal.into(System.out));
-        var running = new TaskStart(context, new Stop(31, 3), false, false);
+        var running = new TaskStart(context, StartRequest.onward(new Stop(31, 3), false));
         edit("ownbroker/Broker.java", "class Broker {", "class Broker { // saved");
 
         assertThatThrownBy(() -> running.run("lab start")).hasMessageContaining("Run it again");
