@@ -150,11 +150,16 @@ public final class Course {
 
     /** Returns the lab for {@code 2}, {@code 02}, {@code segments} or {@code 02-segments}. It may be only planned. */
     public CourseLab lab(String typed) {
-        var word = typed.toLowerCase(Locale.ROOT);
-        var wanted = word.matches("\\d") ? "0" + word : word;
-        return labs().stream().filter(lab -> List.of(lab.lab(), lab.name(), lab.folder()).contains(wanted)).findFirst()
+        return find(typed)
             .orElseThrow(() -> new WrongUse("there is no lab '%s'. Labs that exist: %s. The complete course: %s --all"
                 .formatted(typed, existing(), OperatingSystem.labCommand())));
+    }
+
+    /** The same for a word that may mean something else. */
+    public Optional<CourseLab> find(String typed) {
+        var word = typed.toLowerCase(Locale.ROOT);
+        var wanted = word.matches("\\d") ? "0" + word : word;
+        return labs().stream().filter(lab -> List.of(lab.lab(), lab.name(), lab.folder()).contains(wanted)).findFirst();
     }
 
     /** Returns the named lab. Without a name, it is the lab of the current directory, or else the one that was started last. */

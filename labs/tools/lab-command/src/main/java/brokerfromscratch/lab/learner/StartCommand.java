@@ -5,13 +5,16 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.OwnBrokerProject;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.tasks.StartRequest;
 import brokerfromscratch.lab.tasks.StubRequest;
+import brokerfromscratch.lab.tasks.TaskNames;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,11 +25,13 @@ import picocli.CommandLine.Parameters;
     "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
     "In labs 31 to 38, task by task, it adds the next step's code to your project. A later lab or step jumps ahead, with our",
     "answers to the tasks you skip. The current step or an earlier one restores the given code. It always saves a copy first.",
+    "A task's name catches up: it chooses that pace and goes forward to the task, with our answers to earlier ones that are",
+    "open or fail. If you're already there or further on, no source changes.",
     "At the other paces, only --ours, --tasks and --stub change files.",
-    "Example: ./lab start 02, ./lab start 02 --step 3, ./lab start --tasks, or ./lab start 33 3 --tasks"})
+    "Example: ./lab start 02, ./lab start 02 --step 3, ./lab start --tasks, or ./lab start onAccepted"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
-        description = "The lab: 2, 02, segments or 02-segments.")
+        description = "The lab: 2, 02, segments or 02-segments. Or a task: onAccepted or Replication.onAccepted.")
     private String typed;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "Begin at this step.")
@@ -61,11 +66,16 @@ public final class StartCommand extends LearnerCommand {
             return 0;
         }
         var chosen = step == null ? stepOption : step;
-        if (tasks && (typed != null || chosen != null) && !(lab(context) instanceof OwnBrokerLab)) {
+        var task = namedTask(context);
+        if (task.isPresent()) {
+            catchUp(task.get(), chosen, context);
+            return 0;
+        }
+        var namesPlace = typed != null || chosen != null;
+        if (tasks && namesPlace && !(lab(context) instanceof OwnBrokerLab)) {
             throw new WrongUse("--tasks is for labs 31 to 38, as in " + LearnerContext.type("start 33 3 --tasks"));
         }
-        var isNewcomer = typed == null && chosen == null && !tasks
-            && context.course().forNewcomer(context.progress()).isPresent();
+        var isNewcomer = !namesPlace && !tasks && context.course().forNewcomer(context.progress()).isPresent();
         tasks |= isNewcomer && context.terminal().isInteractive() && context.course().ownBroker().isEmpty();
         if (tasks && chosen == null) {
             new RouteChoice(context).choose(Pace.TASKS);
@@ -76,6 +86,26 @@ public final class StartCommand extends LearnerCommand {
                 LearnerContext.type("start --tasks"));
         }
         return 0;
+    }
+
+    /** A word that is neither a lab nor a task gets the list of tasks if it looks like a method, and otherwise that of labs. */
+    private Optional<Piece> namedTask(LearnerContext context) {
+        var course = context.course();
+        if (typed == null || course.find(typed).isPresent() || !course.ownBrokerLabs().get(0).exists()) {
+            return Optional.empty();
+        }
+        var names = new TaskNames(course.ownBroker().pieces().tasks());
+        var meansTask = names.knows(typed) || typed.matches(".*[a-z][A-Z.].*");
+        return meansTask ? Optional.of(names.find(typed, "instead of '" + typed + "', name a lab or one of these tasks"))
+            : Optional.empty();
+    }
+
+    private void catchUp(Piece task, Integer stepOrNull, LearnerContext context) throws IOException {
+        if (stepOrNull != null) {
+            throw new WrongUse("a task needs no step: " + LearnerContext.type("start", typed));
+        }
+        new RouteChoice(context).choose(Pace.TASKS);
+        TaskRoute.through(context.course().ownBrokerLab(task.lab()), context).orElseThrow().catchUp(task, ours);
     }
 
     private void start(Integer stepOrNull, LearnerContext context) throws IOException {

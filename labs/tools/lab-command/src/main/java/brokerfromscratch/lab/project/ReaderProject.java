@@ -190,6 +190,12 @@ public final class ReaderProject {
         return repairs.containsKey(task.path()) && position.has(task) && state(task) == TaskState.ABSENT;
     }
 
+    /** Returns true if the member that can't be parsed is the method of this task. */
+    public boolean hasSyntaxErrorIn(Piece task) {
+        return mayBeHiddenBySyntaxError(task) && unreadable(task.path()).stream().limit(1)
+            .anyMatch(header -> Token.wordsOf(header.tokens()).contains(task.task().method()));
+    }
+
     /** Returns a hash of an answer and the reader's members that it needs. Layout and comments don't change it. */
     public String checksum(Piece task) {
         var helpers = neededBy(task).stream()

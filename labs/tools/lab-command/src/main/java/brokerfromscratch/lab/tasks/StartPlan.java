@@ -77,7 +77,7 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
     }
 
     private Fate ofOurAnswer(Piece task) {
-        if (isCurrent(task)) {
+        if (isCurrent(task) && opensStep()) {
             return Fate.GETS_STUB;                  // they have come to this step to write it
         }
         var isRefreshed = restores() && project().outdated().contains(task.path());
@@ -90,7 +90,7 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
         if (isNew || restores()) {
             return supplied;
         }
-        if (request.wantsOurAnswers() && !passed.isSettled(task)) {
+        if (request.wantsOurAnswers() && !isCurrent(task) && !passed.isSettled(task)) {
             return supplied;
         }
         return Fate.STAYS;                          // they have renamed or inlined it, which is their right
@@ -114,11 +114,18 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
         return project().given(task) == Given.STUB; // it comes back as it was given
     }
 
-    /** If the project stays at its step and the learner hasn't named that, its tasks count as earlier ones. */
     boolean isCurrent(Piece task) {
         if (!Stop.of(task).equals(request.target())) {
             return false;
         }
+        if (request.namedTask().isPresent()) {
+            return task.number() >= request.namedTask().get().number();         // that task and the rest of its step
+        }
+        return opensStep();
+    }
+
+    /** Returns false if the project stays at its step, as with {@code --ours} after a lab's last task. */
+    private boolean opensStep() {
         return isForward() || request.namesStep();
     }
 
@@ -134,7 +141,7 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
         if (move.breaksProject()) {
             return false;
         }
-        if (!tasks(project()::mayBeHiddenBySyntaxError).isEmpty()) {
+        if (!failingBySyntax().containsAll(tasks(project()::mayBeHiddenBySyntaxError))) {
             return false;                           // one missing brace must not cost an answer
         }
         if (restores()) {
@@ -144,7 +151,13 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
     }
 
     private boolean mergesCleanly(Move move) {
-        return move.overlaps().isEmpty() && move.causedError().isEmpty();
+        var expected = failingBySyntax().stream().map(task -> project().syntaxErrors().get(task.path())).toList();
+        return expected.containsAll(move.overlaps()) && move.causedError().isEmpty();
+    }
+
+    /** Returns the earlier answers that have a syntax error, if failing answers are to be replaced anyway. */
+    private List<Piece> failingBySyntax() {
+        return tasks(task -> request.wantsOurAnswers() && !isCurrent(task) && project().hasSyntaxErrorIn(task));
     }
 
     /** To a merge, the code that an old release gave looks like the learner's edits. */
@@ -154,7 +167,7 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
 
     /** Returns the command that does the same as a refused one, whatever it costs. */
     String forcing(String typed) {
-        var wouldGoFurther = !isForward() && !request.namesStep();
+        var wouldGoFurther = !opensStep() && request.namedTask().isEmpty();
         return wouldGoFurther ? OwnBrokerProject.restoring(request.target(), true) : typed + " --ours";
     }
 

@@ -1,10 +1,8 @@
 package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.ReaderProject;
@@ -14,14 +12,12 @@ import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Performs {@code lab start --stub}: our answer to one task becomes a stub, and the rest of the project stays. */
 public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
     /** @param typed a task's id or method, such as {@code 33-original}, {@code originalOf} or {@code Sequences.originalOf} */
     public void run(String typed) throws IOException {
-        var task = named(typed);
+        var task = new TaskNames(lab.pieces().tasks()).find(typed, "--stub needs one of these tasks");
         var project = lab.shared().read();
         requireOurs(task, project);
         var record = Passed.of(context).asRecord();
@@ -33,18 +29,7 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
         terminal.say("%s is a stub again. The rest of your project hasn't changed.", Verdict.titleOf(task));
         terminal.say("  open    %s:%d", context.repository().show(lab.sourceRoot().resolve(task.path())), project.lineOf(task));
         terminal.say("  then    %s", LearnerContext.type("check", task.lab(), task.step(), RulesRun.OPTION));
-        terminal.say("  book    %s    has the task at piece %d", LearnerContext.type("book", task.lab()), task.number());
-    }
-
-    private Piece named(String typed) {
-        var tasks = lab.pieces().tasks();
-        var found = tasks.stream().filter(task -> Stream.of(task.id(), task.task().method(), Verdict.titleOf(task))
-            .anyMatch(typed::equalsIgnoreCase)).toList();
-        if (found.size() != 1) {
-            throw new WrongUse(Paragraph.indented("", "--stub needs one of these tasks: "
-                + (found.isEmpty() ? tasks : found).stream().map(Verdict::titleOf).collect(Collectors.joining(", "))));
-        }
-        return found.get(0);
+        terminal.say("  book    %s    has the task in step %d", LearnerContext.type("book", task.lab()), task.step());
     }
 
     private static void requireOurs(Piece task, ReaderProject project) {

@@ -89,6 +89,11 @@ public final class TaskJudge {
         return matching(written, task -> tested.get(task.id()).state() == State.SOLVED);
     }
 
+    /** Returns true if an answer that {@link #solvedOf} has tested is wrong, or doesn't compile. */
+    boolean hasFailed(Piece task) {
+        return tested.get(task.id()).state() == State.FAILING;
+    }
+
     private void test(RulesRun tests, List<Piece> written) throws IOException {
         var untested = matching(lab.pieces().tasks(), task -> !written.contains(task) && switch (project.state(task)) {
             case OPEN -> true;

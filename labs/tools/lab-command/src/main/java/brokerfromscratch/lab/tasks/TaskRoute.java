@@ -264,6 +264,14 @@ public final class TaskRoute {
         return Optional.empty();
     }
 
+    /** Brings the learner to a task, unless they have reached it. */
+    public void catchUp(Piece task, boolean withOurs) throws IOException {
+        obstacle().ifPresent(reason -> {
+            throw new LabException(reason);
+        });
+        new CatchUp(context, task).run(withOurs);
+    }
+
     /** Opens a lab that the learner has named. Only a step number takes the project back to an earlier lab. */
     public void open(OwnBrokerLab lab, Integer stepOrNull, boolean withOurs) throws IOException {
         var here = here();

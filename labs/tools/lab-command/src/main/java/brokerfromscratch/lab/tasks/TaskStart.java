@@ -86,14 +86,20 @@ public final class TaskStart {
         var moved = project.with(move.files(), project.record().at(target, project.record().release()));
         var answers = plan.tasks(task -> target.includes(task) && move.keeps(task) && moved.state(task) == TaskState.READERS);
         var doubtful = answers.stream().filter(task -> plan.ofTheirAnswer(task) == StartPlan.Fate.MUST_PASS).toList();
-        solved.addAll(judgeOf(moved).solvedOf(doubtful));
+        if (doubtful.isEmpty()) {
+            return;
+        }
+        // The current answers are tested, too, so that the judge doesn't blame their faults on an earlier one.
+        var judge = judgeOf(moved);
+        solved.addAll(judge.solvedOf(answers.stream().filter(task -> doubtful.contains(task) || plan.isCurrent(task)).toList()));
         if (!solved.containsAll(doubtful)) {
             var restored = new Move(moved, Move.Plan.restoring(target), analysis).files();
             if (!restored.equals(moved.files())) {
                 solved.addAll(judgeOf(moved.with(restored, moved.record())).solvedOf(unsolvedOf(doubtful)));
             }
         }
-        move.replace(unsolvedOf(doubtful));
+        // Only --ours also replaces an answer that couldn't be tested.
+        move.replace(unsolvedOf(doubtful).stream().filter(task -> request.withOurs() || judge.hasFailed(task)).toList());
     }
 
     private TaskJudge judgeOf(ReaderProject candidate) {

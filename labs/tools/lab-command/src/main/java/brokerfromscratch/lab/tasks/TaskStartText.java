@@ -142,7 +142,8 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         for (var task : tasks) {
             var source = project.files().get(task.path());
             var stub = source.indexOf(Task.YOUR_TURN + task.task().method() + '"');
-            say("  write   %s (piece %d in the chapter)", Verdict.titleOf(task), task.number());
+            var piece = context.hasPace(Pace.LINES) ? " (piece %d in the chapter)".formatted(task.number()) : "";
+            say("  write   %s%s", Verdict.titleOf(task), piece);
             say("  open    %s:%d", context.repository().show(lab.sourceRoot().resolve(task.path())),
                 stub < 0 ? project.lineOf(task) : source.substring(0, stub).lines().count());
         }
@@ -154,13 +155,17 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         say("%s", tasks.isEmpty() ? "  This step has no task." : "  test    " + quickTests);
         say("  then    %s", LearnerContext.type("check", lab.lab(), step.number()));
         say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));
+        if (context.pace().isEmpty()) {
+            say("This was for one step only. To go on task by task: %s", LearnerContext.type("--pace tasks"));
+        }
     }
 
     /** The reading includes the steps without a task that were passed over. */
     private String whereToRead(List<Piece> open) {
+        var withinStep = open.isEmpty() ? "to its end" : "in step " + target.step();
         return before.project().tasks().stream().filter(task -> task.lab() == target.lab() && target.includes(task))
             .filter(task -> !open.contains(task)).map(Piece::step).reduce(Math::max)
-            .map(last -> last < target.step() ? "from step " + (last + 1) : "to its end").orElse("from the beginning");
+            .map(last -> last < target.step() ? "from step " + (last + 1) : withinStep).orElse("from the beginning");
     }
 
     private void sayHowToGoOn(List<Piece> tasks, String quickTests) {

@@ -1,0 +1,36 @@
+package brokerfromscratch.lab.tasks;
+
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.Verdict;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the task that a learner has typed, as {@code originalOf}, {@code Sequences.originalOf} or {@code 33-original}. */
+public record TaskNames(List<Piece> tasks) {
+    public boolean knows(String typed) {
+        return !matching(typed).isEmpty();
+    }
+
+    /** @param complaint begins the error, which lists the candidates, if the name doesn't fit exactly one task */
+    public Piece find(String typed, String complaint) {
+        var found = matching(typed);
+        if (found.size() != 1) {
+            throw new WrongUse(Paragraph.indented("", complaint + ": "
+                + (found.isEmpty() ? tasks : found).stream().map(Verdict::titleOf).collect(Collectors.joining(", "))));
+        }
+        return found.get(0);
+    }
+
+    /** Returns the shortest name that fits only this task. */
+    String of(Piece task) {
+        return matching(task.task().method()).size() == 1 ? task.task().method() : Verdict.titleOf(task);
+    }
+
+    private List<Piece> matching(String typed) {
+        return tasks.stream().filter(task -> Stream.of(task.id(), task.task().method(), Verdict.titleOf(task))
+            .anyMatch(typed::equalsIgnoreCase)).toList();
+    }
+}
