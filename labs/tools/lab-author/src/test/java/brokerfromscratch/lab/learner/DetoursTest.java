@@ -8,9 +8,11 @@ import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,13 +89,18 @@ class DetoursTest {
     }
 
     @Test
-    @DisplayName("goes on after a green step, and is told which quick test still fails")
+    @DisplayName("goes on after a green step, but an answer that fails its quick test isn't called passed")
     void greenStep() throws Exception {
         computer.lab("start 33 --tasks");
         computer.answer(COMMIT, RIGHT.replace("journal.force(); ", ""));
         Passed.of(computer.context()).noteGreen(Stop.of(COMMIT)::equals);
 
         assertThat(computer.lab("start")).contains("fails the quick test", "check 33 1 --rules", "write   Journal.findEntries");
+        assertThat(TaskRoute.current(computer.context()).orElseThrow().tally(computer.context().lab("33"))).startsWith("0 of");
+
+        Folders.delete(computer.root().resolve(".lab"));
+        assertThat(computer.lab("start --ours")).contains("your answers: 1");
+        assertThat(computer.sources().resolve(ProjectRecord.PATH)).content().contains("33-commit-entry: stub, green");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.project.ProjectRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +16,12 @@ public final class Fingerprint {
 
     private Fingerprint() {}
 
-    /** Ignores the folder's own path, the times of its files, and the ends of their lines. */
+    /** Ignores the folder's own path, the times of its files, their line ends, and the record in which verdicts are saved. */
     public static String of(Path folder) {
         var text = new StringBuilder();
         try {
-            for (var file : MarkedLayer.sourceFiles(folder)) {
+            var files = MarkedLayer.sourceFiles(folder).stream().filter(file -> !file.endsWith(ProjectRecord.PATH)).toList();
+            for (var file : files) {
                 text.append(MarkedLayer.name(folder, file)).append('\0')
                     .append(Files.readString(file, StandardCharsets.ISO_8859_1).replace("\r", "")).append('\0');
             }

@@ -1,6 +1,8 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.project.Earned;
+import brokerfromscratch.lab.project.ProjectRecord;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -11,8 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The sizes and times of sources and resources. Comparing them every 150 ms is cheap, and works on each system. */
-record Snapshot(Map<Path, Stamp> files) {
+/**
+ * The sizes and times of sources and resources. Comparing them every 150 ms is cheap, and works on each system.
+ *
+ * @param places the small broker's record, without what was earned, because saving a verdict must not restart the checks
+ */
+record Snapshot(Map<Path, Stamp> files, List<ProjectRecord> places) {
     record Stamp(long size, long timeMs) {}
 
     static Snapshot of(List<Path> folders) {
@@ -36,10 +42,12 @@ record Snapshot(Map<Path, Stamp> files) {
                     }
                 });
             } catch (IOException e) {
-                return new Snapshot(Map.of());             // the folder is being changed; the next snapshot will be complete
+                return new Snapshot(Map.of(), List.of());  // the folder is being changed; the next snapshot will be complete
             }
         }
-        return new Snapshot(files);
+        files.keySet().removeIf(file -> file.endsWith(ProjectRecord.PATH));
+        return new Snapshot(files, folders.stream().flatMap(folder -> ProjectRecord.in(folder).stream())
+            .map(record -> record.with(Earned.NOTHING)).toList());
     }
 
     /** Returns the time of the latest change, in milliseconds. If a file was deleted, it is the current time. */

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.project.Earned;
 import brokerfromscratch.lab.project.ProjectRecord;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
         static ProjectRecord merged(ProjectRecord earlier, ProjectRecord later) {
             var tasks = new TreeMap<>(earlier.given());
             tasks.putAll(later.given());
-            return new ProjectRecord(later.release(), later.pace(), later.step(), tasks, Map.of());
+            return new ProjectRecord(later.release(), later.pace(), later.step(), tasks, Earned.NOTHING);
         }
     }
 

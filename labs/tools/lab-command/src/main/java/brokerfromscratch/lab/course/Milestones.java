@@ -69,6 +69,12 @@ public record Milestones(Progress progress) {
         momentChecked(lab, true);
     }
 
+    /** Saves that the own checks of a lab from 31 to 38 have passed on another computer, without the earlier labs' checks. */
+    void passedElsewhere(LabFile lab, boolean isFinished) {
+        checked(lab, lab.steps().stream().collect(Collectors.toMap(LabFile.Step::number, step -> true)));
+        momentChecked(lab, isFinished || progress.lab(lab.lab()).isFinished(), true);
+    }
+
     /** Saves the result of the moment. Returns true if this has finished the lab for the first time. */
     public boolean momentChecked(LabFile lab, boolean green) {
         return momentChecked(lab, green, false);

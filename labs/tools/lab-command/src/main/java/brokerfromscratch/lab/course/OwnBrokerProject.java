@@ -9,6 +9,7 @@ import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.marks.SourceLimits;
 import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.project.Earned;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.OurCode;
 import brokerfromscratch.lab.project.ProjectRecord;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import javax.tools.ToolProvider;
 
 /** The project that labs 31 to 38 share, on the disk. What it reads is kept, because that is too slow to repeat. Thread-safe. */
@@ -80,9 +82,26 @@ public final class OwnBrokerProject {
         return ProjectRecord.in(sources).orElseGet(Progress.of(repository)::earlierRecord);
     }
 
-    public void save(ProjectRecord record) throws IOException {
+    public synchronized void save(ProjectRecord record) throws IOException {
         record.writeTo(sources);
         Progress.of(repository).recordMoved(record.pace());
+    }
+
+    /**
+     * Writes the record if this changes what it says, so that a repeated check leaves nothing to commit. A record that is
+     * missing, damaged or from a newer release stays as it is.
+     */
+    public synchronized void changeEarned(UnaryOperator<Earned> change) {
+        var record = record();
+        var changed = record.with(change.apply(record.earned()));
+        if (changed.equals(record) || !ProjectRecord.isIntactIn(sources) || record.release() > latestRelease()) {
+            return;
+        }
+        try {
+            changed.writeTo(sources);
+        } catch (IOException e) {
+            throw new LabException("cannot write " + sources.resolve(ProjectRecord.PATH) + ": " + e, e);
+        }
     }
 
     /** Returns true as long as the learner has only the empty {@code main}. */

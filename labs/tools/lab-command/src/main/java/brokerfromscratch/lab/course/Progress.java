@@ -4,6 +4,7 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.Earned;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ProjectRecord;
@@ -64,6 +65,9 @@ public final class Progress {
         public Set<String> incidents = new TreeSet<>();     // those that were repaired
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         public int piecesRelease;
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonDeserialize(as = TreeSet.class)
+        public Set<String> carried = new TreeSet<>();       // the milestones of position.yaml that this file has, too
         public Map<String, LabProgress> labs = new TreeMap<>();
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonDeserialize(as = TreeMap.class)
@@ -122,7 +126,7 @@ public final class Progress {
         var saved = read();
         var given = new TreeMap<String, Given>();
         saved.tasks.forEach((id, task) -> given.compute(id, (any, none) -> task.savedIn() == null ? task.given() : null));
-        return new ProjectRecord(saved.piecesRelease, Pace.of(saved.pace).orElse(null), saved.givenUpTo, given, Map.of());
+        return new ProjectRecord(saved.piecesRelease, Pace.of(saved.pace).orElse(null), saved.givenUpTo, given, Earned.NOTHING);
     }
 
     /** Forgets all of that but the pace, which must outlast a reset of the project. */
@@ -133,6 +137,16 @@ public final class Progress {
             place.piecesRelease = 0;
             place.tasks.replaceAll((id, task) -> task.withoutGiven());
         });
+    }
+
+    Set<String> carried() {
+        return read().carried;
+    }
+
+    void noteCarried(Set<String> milestones) {
+        if (!carried().containsAll(milestones)) {
+            change(place -> place.carried.addAll(milestones));
+        }
     }
 
     void saveFinale(String route) {
@@ -178,6 +192,7 @@ public final class Progress {
             change(place -> {                               // these describe the files, which come with the first lab
                 place.tasks = saved.tasks;
                 place.givenUpTo = saved.givenUpTo;
+                place.carried = saved.carried;
             });
         }
         var theirs = saved.labs.get(lab.lab());
@@ -224,7 +239,10 @@ public final class Progress {
     public void begunAgain(String lab) {
         change(place -> {
             place.tasks.keySet().removeIf(id -> id.startsWith(lab + "-"));
-            place.givenUpTo = lab.equals(String.valueOf(OwnBrokerSource.FIRST_LAB)) ? null : place.givenUpTo;
+            if (lab.equals(String.valueOf(OwnBrokerSource.FIRST_LAB))) {
+                place.givenUpTo = null;
+                place.carried.clear();
+            }
         });
         changeLab(lab, progress -> {
             progress.green.clear();

@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param savedIn      the saved copy that has the learner's answer, while the project is at an earlier step
  * @param given        from release 10, until the project has its own record
  * @param untestedStep from release 10: the task's step, unless it had been green with what was given
- * @param passed       from release 10: any text if the quick tests had passed
+ * @param passed       from release 10: a hash of the task's file, if the quick tests had passed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TaskRecord(String quick, String green, String savedIn, Given given, Integer untestedStep, String passed) {

@@ -119,6 +119,9 @@ public final class CheckCommand implements Callable<Integer> {
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
             }
+            if (route.isPresent()) {
+                route.get().testGreenAnswers(report);
+            }
             live.conclude(report, isGreen(report));
             return isGreen(report) ? 0 : ResultsFile.isFor(report) ? 1 : NotJudged.EXIT_CODE;
         }

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
@@ -34,6 +35,7 @@ final class ProgressUpdate {
 
     static void examinationPassed(LearnerContext context) {
         new Milestones(context.progress()).finalePassed(ExamRun.COMMAND);
+        new CarriedProgress(context).save();
         context.course().route(context.progress()).filter(Route::isFromScratch).ifPresent(route -> {
             context.terminal().say("");
             new RouteEnd(context, route).advice().forEach(context.terminal()::say);
@@ -63,6 +65,9 @@ final class ProgressUpdate {
         saveMoment(report);
         if (TaskRoute.through(lab, context).isPresent() && !report.isMomentRed()) {
             finishGreenLabs();
+        }
+        if (lab instanceof OwnBrokerLab) {
+            new CarriedProgress(context).save();
         }
     }
 

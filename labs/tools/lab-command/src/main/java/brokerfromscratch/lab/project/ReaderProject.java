@@ -196,6 +196,12 @@ public final class ReaderProject {
             .anyMatch(header -> Token.wordsOf(header.tokens()).contains(task.task().method()));
     }
 
+    /** Returns true if the reader's answer left the project when it went back. The record keeps only such later tasks. */
+    public boolean isSetAside(Piece task) {
+        return record.step() != null && !record.step().includes(task) && given(task) == Given.STUB
+            && state(task) == TaskState.ABSENT;
+    }
+
     /** Returns a hash of an answer and the reader's members that it needs. Layout and comments don't change it. */
     public String checksum(Piece task) {
         var helpers = neededBy(task).stream()

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.publish;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.publish.ScriptRecorder.Picture;
@@ -26,6 +27,7 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
         var exitCode = new ExamRun(job, null, null).run(context.repository(), home, context.terminal());
         if (exitCode == 0) {
             new Milestones(context.progress()).finalePassed(ExamRun.COMMAND);
+            new CarriedProgress(context).save();
         }
         return read(exitCode, home.resolve("target/lab/exam"));
     }

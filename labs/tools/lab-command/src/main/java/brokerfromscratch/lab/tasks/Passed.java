@@ -1,8 +1,10 @@
 package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.Earned;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.ReaderProject;
@@ -10,93 +12,160 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Says whether a task has passed: its quick tests have, or its step has been green, with the answer as it is now. Verdicts are
- * saved in the learner's progress. {@code lab start} copies them into the project's record, so that they reach other computers.
+ * The verdicts on the learner's answers, each of which counts only until that answer is edited. They are saved in this computer's
+ * progress, and in the project's record, so that they reach other computers.
+ *
+ * <p>A task has <i>passed</i> if its quick tests have. It is <i>settled</i>, and the learner may go on, if it has passed or its
+ * step has been green. The two differ because a client can't see every fault, such as a missing {@code force}.
  */
-public record Passed(ReaderProject project, Progress progress) {
+public record Passed(ReaderProject project, Progress progress, OwnBrokerProject shared) {
     /** Call this before a test, so that its verdict isn't taken for that of a later save. */
     public static Passed of(LearnerContext context) {
-        return new Passed(context.course().ownBroker().read(), context.progress());
+        var shared = context.course().ownBroker();
+        return new Passed(shared.read(), context.progress(), shared);
     }
 
-    /** Returns true if a task doesn't hold the learner back. */
+    public boolean hasPassed(Piece task) {
+        if (project.state(task) == TaskState.OPEN) {
+            return false;
+        }
+        var checksum = project.checksum(task);
+        return checksum.equals(progress.task(task).quick()) || earned().has(task, Earned.Kind.PASSED, checksum)
+            || hasPassedInRelease10(task);
+    }
+
     public boolean isSettled(Piece task) {
         if (project.state(task) == TaskState.OPEN) {
             return false;
         }
-        return needsNoTest(task) || project.checksum(task).equals(progress.task(task).green()) || hadInEarlierRelease(task);
-    }
-
-    /** Returns true if the quick tests have passed, or {@code lab start} has accepted this answer before. */
-    boolean needsNoTest(Piece task) {
-        var checksum = project.checksum(task);
-        return checksum.equals(progress.task(task).quick()) || checksum.equals(project.record().passed().get(task.id()));
+        return hasPassed(task) || wasGreen(task) || wasSettledInRelease10(task);
     }
 
     /** The same as {@link #isSettled}, but the answer may have been edited since. */
     boolean wasEverSettled(Piece task) {
         var saved = progress.task(task);
-        return isSettled(task) || Stream.of(project.record().passed().get(task.id()), saved.quick(), saved.green())
-            .anyMatch(checksum -> checksum != null && !checksum.isEmpty());
+        var hasVerdictHere = Stream.of(saved.quick(), saved.green()).anyMatch(each -> each != null && !each.isEmpty());
+        return isSettled(task) || hasVerdictHere || earned().hasAny(task);
     }
 
-    /** Those releases didn't save which code had passed. Their quick tests count only for the steps that were left behind. */
-    private boolean hadInEarlierRelease(Piece task) {
+    private boolean wasGreen(Piece task) {
+        var checksum = project.checksum(task);
+        return checksum.equals(progress.task(task).green()) || earned().has(task, Earned.Kind.GREEN, checksum);
+    }
+
+    /** That release saved a hash of the task's whole file. */
+    private boolean hasPassedInRelease10(Piece task) {
+        var saved = progress.task(task).passed();
+        try {
+            return saved != null
+                && saved.equals(Integer.toHexString(Arrays.hashCode(Files.readAllBytes(shared.sources().resolve(task.path())))));
+        } catch (IOException e) {
+            return false;                           // the file is gone, and the answer with it
+        }
+    }
+
+    /** Its other verdicts don't say which code they were about, so they count until there is a newer one. */
+    private boolean wasSettledInRelease10(Piece task) {
         var saved = progress.task(task);
-        if (saved.green() != null || project.record().passed().containsKey(task.id())) {
+        if (saved.green() != null || earned().hasAny(task)) {
             return false;
         }
-        var wasGreen = saved.untestedStep() == null && progress.lab(String.valueOf(task.lab())).wasEverGreen(task.step());
-        var hadPassed = saved.passed() != null && Stop.of(task).comesBefore(project.position().step());
-        return wasGreen || hadPassed;
+        if (saved.passed() != null && isLeftBehind(task)) {
+            return true;
+        }
+        return saved.untestedStep() == null && progress.lab(String.valueOf(task.lab())).wasEverGreen(task.step());
+    }
+
+    private boolean isLeftBehind(Piece task) {
+        return Stop.of(task).comesBefore(project.position().step());
     }
 
     /** Returns the tasks that the learner has yet to settle, in the order of the book. */
     public List<Piece> pending() {
-        return project.tasks().stream().filter(project.position().step()::includes).filter(this::isTheirs)
-            .filter(task -> !isSettled(task)).toList();
+        return reached().filter(this::isTheirs).filter(task -> !isSettled(task)).toList();
+    }
+
+    /** Returns the learner's answers that haven't passed, whether they are settled or not. */
+    List<Piece> unproven() {
+        return reached().filter(task -> project.state(task) == TaskState.READERS && !hasPassed(task)).toList();
+    }
+
+    private Stream<Piece> reached() {
+        return project.tasks().stream().filter(project.position().step()::includes);
     }
 
     /** Returns true for a stub, an answer of the learner's, and one that they have removed or renamed. */
-    boolean isTheirs(Piece task) {
-        var state = project.state(task);
-        return state == TaskState.ABSENT ? project.given(task) == Given.STUB : state != TaskState.OURS;
+    private boolean isTheirs(Piece task) {
+        return switch (project.state(task)) {
+            case OPEN, READERS -> true;
+            case OURS -> false;
+            case ABSENT -> project.given(task) == Given.STUB;
+        };
     }
+
+    private Earned earned() {
+        return project.record().earned();
+    }
+
+    // ---- new verdicts ----
 
     /** Saves the verdicts of quick tests. They never change whether a step is green. */
     public void note(RulesReport report) {
         var decided = report.verdicts().stream().filter(verdict -> verdict.task() != null)
-            .filter(verdict -> verdict.kind() != Verdict.Kind.CANNOT_RUN && verdict.kind() != Verdict.Kind.NEEDS_TASK);
-        progress.changeTasks(decided.map(Verdict::task).toList(),
-            (task, old) -> old.withQuick(report.of(task).kind() == Verdict.Kind.PASSED ? project.checksum(task) : null));
+            .filter(verdict -> verdict.kind() != Verdict.Kind.CANNOT_RUN && verdict.kind() != Verdict.Kind.NEEDS_TASK)
+            .map(Verdict::task).toList();
+        Predicate<Piece> passes = task -> report.of(task).kind() == Verdict.Kind.PASSED;
+        progress.changeTasks(decided, (task, old) -> old.withQuick(passes.test(task) ? project.checksum(task) : null));
+        for (var task : decided.stream().filter(this::isTheirs).toList()) {
+            shared.changeEarned(earned -> passes.test(task) ? earned.with(task, Earned.Kind.PASSED, project.checksum(task))
+                : afterFailure(earned, task));
+        }
+    }
+
+    /** Corrects a record that calls this very answer passed. Release 11 did so for any answer whose step was green. */
+    private Earned afterFailure(Earned earned, Piece task) {
+        var checksum = project.checksum(task);
+        if (!earned.has(task, Earned.Kind.PASSED, checksum)) {
+            return earned;
+        }
+        var staysSettled = wasGreen(task) || isLeftBehind(task);
+        return staysSettled ? earned.without(task).with(task, Earned.Kind.GREEN, checksum) : earned.without(task);
     }
 
     /** Saves that some steps are green. */
     public void noteGreen(Predicate<Stop> isGreen) {
-        progress.changeTasks(project.tasks().stream().filter(task -> isGreen.test(Stop.of(task))).toList(),
-            (task, old) -> old.withGreen(project.checksum(task)));
+        var tasks = project.tasks().stream().filter(task -> isGreen.test(Stop.of(task))).toList();
+        progress.changeTasks(tasks, (task, old) -> old.withGreen(project.checksum(task)));
+        tasks.forEach(task -> shared.changeEarned(earned -> withVerdict(earned, task, project.checksum(task))));
     }
 
-    /** Returns the project's record with the verdicts of this computer, and with the position that the code shows. */
+    /** Returns the project's record with the verdicts of this computer. The code supplies whatever the record doesn't say. */
     ProjectRecord asRecord() {
         var record = project.record().at(project.position().step(), project.record().release());
-        for (var task : project.tasks().stream().filter(record.step()::includes).toList()) {
+        for (var task : reached().toList()) {
             var isUnrecorded = project.given(task) == null && project.state(task) != TaskState.ABSENT;
-            if (isUnrecorded || project.state(task) == TaskState.OPEN) {
+            var isReopened = project.given(task) == Given.ANSWER && project.state(task) == TaskState.OPEN;
+            if (isUnrecorded || isReopened) {
                 record = record.withGiven(task, isTheirs(task) ? Given.STUB : Given.ANSWER);
             }
-            record = withVerdict(record, task, project.checksum(task));
+            record = record.with(withVerdict(record.earned(), task, project.checksum(task)));
         }
         return record;
     }
 
-    /** Returns a record that has the verdict on the learner's answer, under this checksum. */
-    ProjectRecord withVerdict(ProjectRecord record, Piece task, String checksum) {
-        return isTheirs(task) && isSettled(task) ? record.withPassed(task, checksum) : record;
+    /** Adds the verdict on the learner's answer, if it has one, under this checksum. */
+    Earned withVerdict(Earned earned, Piece task, String checksum) {
+        if (!isTheirs(task) || !isSettled(task)) {
+            return earned;
+        }
+        return earned.with(task, hasPassed(task) ? Earned.Kind.PASSED : Earned.Kind.GREEN, checksum);
     }
 }

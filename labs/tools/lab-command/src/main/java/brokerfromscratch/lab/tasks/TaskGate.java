@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.tasks;
 
+import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.pieces.Piece;
@@ -10,26 +11,26 @@ import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Tests the learner's answers before {@code lab start} goes on, and says what is in the way. */
 record TaskGate(LearnerContext context, Stop here) {
-    /** Returns true if all tasks have passed. An answer whose step is green has, but its failing quick test is named. */
+    /** Returns true if all tasks are settled. An answer whose step is green is, but its failing quick test is named. */
     boolean letsPass() throws IOException {
         var passed = Passed.of(context);
         var project = passed.project();
         var unwritten = passed.pending().stream().filter(task -> project.state(task) != TaskState.READERS).toList();
-        var untested = project.tasks().stream()
-            .filter(task -> here.includes(task) && project.state(task) == TaskState.READERS && !passed.needsNoTest(task))
-            .toList();
         for (var task : unwritten) {
             var file = context.repository().show(context.course().ownBroker().sources().resolve(task.path()));
             say(project.state(task) == TaskState.OPEN ? "%s is not written yet: %s:%d"
                 : "%s can't be found in %s. Was it renamed, or does it have a syntax error?", Verdict.titleOf(task), file,
                 project.lineOf(task));
         }
-        if (unwritten.isEmpty() && !untested.isEmpty()) {
-            test(untested, passed);
+        if (!unwritten.isEmpty()) {
+            project.syntaxErrors().values().forEach(place -> say("%s has a syntax error: %s", place.fileAndLine(), place.text()));
+        } else if (!passed.unproven().isEmpty()) {
+            test(passed);
         }
         var pending = Passed.of(context).pending();
         if (!pending.isEmpty()) {
@@ -38,24 +39,47 @@ record TaskGate(LearnerContext context, Stop here) {
         return pending.isEmpty();
     }
 
-    private void test(List<Piece> tasks, Passed passed) throws IOException {
+    private void test(Passed passed) throws IOException {
+        var unproven = passed.unproven();
+        var report = quickTest(unproven);
+        passed.note(report);
+        var now = Passed.of(context);
+        var shown = unproven.stream().filter(task -> now.hasPassed(task) || !now.isSettled(task)).map(report::of).toList();
+        if (!shown.isEmpty()) {
+            new RulesReport(report.compileError(), shown).lines().forEach(line -> say("%s", line));
+        }
+        sayFailures(unproven.stream().filter(now::isSettled).toList(), report);
+        TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.project())).forEach(line -> say("%s", line));
+        say("");
+    }
+
+    /** Runs the quick tests that these steps' answers haven't passed yet, so that the right ones count. */
+    void testGreen(Predicate<Stop> isGreen) throws IOException {
+        var passed = Passed.of(context);
+        var tasks = passed.unproven().stream().filter(task -> isGreen.test(Stop.of(task))).toList();
+        if (tasks.isEmpty()) {
+            return;
+        }
+        try {
+            var report = quickTest(tasks);
+            passed.note(report);
+            sayFailures(tasks, report);
+        } catch (NotJudged e) {
+            say("The quick tests didn't finish, so %s will run them.", LearnerContext.type("start"));
+        }
+    }
+
+    private RulesReport quickTest(List<Piece> tasks) throws IOException {
         var lab = context.course().ownBrokerLab(here.lab());
         try (var tests = new RulesRun(context.repository(), lab.check(), lab::pieces)) {
-            var report = tests.ofTasks(lab.sourceRoot(), tasks);
-            var pending = passed.pending();
-            if (!pending.isEmpty()) {
-                new RulesReport(report.compileError(), pending.stream().map(report::of).toList()).lines()
-                    .forEach(line -> say("%s", line));
-            }
-            for (var task : tasks.stream().filter(each -> !pending.contains(each)).toList()) {
-                if (report.of(task).kind() == Verdict.Kind.FAILED) {
-                    say("%s doesn't hold you back, because it has passed before, but it fails the quick test%n  \"%s\": %s",
-                        Verdict.titleOf(task), report.of(task).decisive().title(), quickTestsOf(task));
-                }
-            }
-            TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.project())).forEach(line -> say("%s", line));
-            passed.note(report);
-            say("");
+            return tests.ofTasks(lab.sourceRoot(), tasks);
+        }
+    }
+
+    private void sayFailures(List<Piece> settled, RulesReport report) {
+        for (var task : settled.stream().filter(each -> report.of(each).kind() == Verdict.Kind.FAILED).toList()) {
+            say("You can go on, but %s doesn't count yet, because it fails the quick test%n  \"%s\": %s",
+                Verdict.titleOf(task), report.of(task).decisive().title(), quickTestsOf(task));
         }
     }
 

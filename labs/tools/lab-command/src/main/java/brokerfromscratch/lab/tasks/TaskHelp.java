@@ -31,8 +31,8 @@ public final class TaskHelp {
 
     /** Returns the tasks whose quick tests must run before {@link #choose}. Usually there are none: the code decides. */
     public List<Piece> toTest() {
-        var isClear = !pending.isEmpty() && (pending.size() == 1 || passed.project().state(pending.get(0)) != TaskState.READERS);
-        return isClear ? List.of() : candidates;
+        var isFirstUnwritten = !pending.isEmpty() && passed.project().state(pending.get(0)) != TaskState.READERS;
+        return pending.size() == 1 || isFirstUnwritten ? List.of() : candidates;
     }
 
     /** Returns the first task that is open or fails. An answer that passes, or that waits for another task, needs no help. */

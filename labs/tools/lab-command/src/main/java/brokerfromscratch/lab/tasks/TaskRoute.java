@@ -3,7 +3,9 @@ package brokerfromscratch.lab.tasks;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabStart;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -25,12 +27,11 @@ import java.util.Optional;
 
 /**
  * Leads a learner through labs 31 to 38 task by task. It stops at each step that has a task, and at the end of each lab, where
- * {@code lab check} runs the stock clients. Where it goes next depends on the project, and only the checks on this computer's
- * progress.
+ * {@code lab check} runs the stock clients. Where it goes next depends only on the project and its record.
  */
 public final class TaskRoute {
-    /** For a lab whose own checks are green, in a fresh clone or after a jump. */
-    public static final String NOT_DONE_YET = "The lab will count as done once the earlier ones have passed on this computer.";
+    /** For a lab whose own checks are green, after a jump. */
+    public static final String NOT_DONE_YET = "The lab will count as done once the earlier ones have passed.";
 
     private final LearnerContext context;
     private final Progress progress;
@@ -62,16 +63,17 @@ public final class TaskRoute {
         return new NextStep(context, lab -> through(lab, context).flatMap(TaskRoute::advice));
     }
 
-    /** Makes the project's lab the current one, because Git may have brought the project from another computer. */
+    /** Takes over the project's lab and what was earned with it, because Git may have brought it from another computer. */
     public static void followProject(LearnerContext context) {
         var shared = context.course().ownBroker();
         var record = shared.record();
-        var current = context.progress().current();
-        var isElsewhere = current.map(lab -> lab.matches("3[1-8]") && record.pace() == Pace.TASKS && record.step() != null
-            && !lab.equals(String.valueOf(record.step().lab()))).orElse(true);
-        if (isElsewhere && (ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty())) {
+        var isElsewhere = context.progress().current()
+            .map(lab -> lab.matches("3[1-8]") && record.bindsStep() && !lab.equals(String.valueOf(record.step().lab())))
+            .orElseGet(() -> ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty());
+        if (isElsewhere) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }
+        new CarriedProgress(context).load();
     }
 
     /** Returns the job for a lab's own steps and moment. That is all the learner has to wait for. */
@@ -100,12 +102,20 @@ public final class TaskRoute {
         return stepIn(lab.lab()).filter(step -> step < lab.file().steps().size());
     }
 
-    /** Returns {@code 2 of 5 tasks}. Those that we filled in don't count as done. */
+    /** Returns {@code 2 of 5 tasks}. It counts the learner's own answers that have passed their quick tests. */
     public String tally(CourseLab lab) {
         var passed = Passed.of(context);
         var tasks = shared.pieces().tasks().stream().filter(task -> String.valueOf(task.lab()).equals(lab.lab())).toList();
         return "%d of %d tasks".formatted(tasks.stream().filter(task -> passed.project().state(task) == TaskState.READERS
-            && passed.project().given(task) != Given.ANSWER && passed.isSettled(task)).count(), tasks.size());
+            && passed.project().given(task) != Given.ANSWER && passed.hasPassed(task)).count(), tasks.size());
+    }
+
+    /** Call this after a check, because a green step alone doesn't make its tasks count. */
+    public void testGreenAnswers(LabReport report) throws IOException {
+        if (report.problem() == null) {
+            new TaskGate(context, here())
+                .testGreen(stop -> report.lab().lab().equals(String.valueOf(stop.lab())) && report.isGreen(stop.step()));
+        }
     }
 
     public List<Piece> pending() {
@@ -192,10 +202,11 @@ public final class TaskRoute {
         return context.course().ownBrokerLab(here().lab());
     }
 
-    /** The earlier labs needn't be done, because they may have been skipped, or checked on another computer. */
+    /** The earlier labs needn't be done, because they may have been skipped. */
     private boolean hasPassedLab() {
         var saved = progress.lab(lab().lab());
-        return isAtEndOfLab() && (saved.isFinished() || saved.isGreenAlone(lab().file()));
+        var isGreen = saved.isFinished() || saved.isGreenAlone(lab().file());
+        return isAtEndOfLab() && isGreen;
     }
 
     private boolean isAtEndOfLab() {
@@ -238,10 +249,10 @@ public final class TaskRoute {
         }
     }
 
+    /** The record changes only if it lacks something, as after an update, or if Git has merged it. */
     private void stayAt(Stop here) throws IOException {
-        if (!shared.read().position().isRecorded() || ProjectRecord.in(shared.sources()).isEmpty()) {
-            shared.save(Passed.of(context).asRecord().withPace(Pace.TASKS));
-        }
+        shared.save(Passed.of(context).asRecord().withPace(Pace.TASKS));
+        new CarriedProgress(context).save();
         progress.started(String.valueOf(here.lab()));
         if (pending().isEmpty()) {
             context.terminal().say("%s", nextStep(context).asParagraph());

@@ -1,12 +1,14 @@
 package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.LabStart;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Analysis;
+import brokerfromscratch.lab.project.Earned;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.Move;
 import brokerfromscratch.lab.project.Pace;
@@ -15,6 +17,7 @@ import brokerfromscratch.lab.project.ReaderProject;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,6 +40,7 @@ public final class TaskStart {
     private final Passed passed;
     private final ReaderProject project;                            // as it was before
     private final StartPlan plan;
+    private final List<Piece> elsewhere;                            // the answers that were set aside on another computer
     private final List<Piece> solved = new ArrayList<>();           // the answers that this command has tested with success
     private final List<Piece> returned = new ArrayList<>();         // those that it has brought back from a saved copy
 
@@ -48,12 +52,17 @@ public final class TaskStart {
         passed = Passed.of(context);
         project = passed.project();
         plan = new StartPlan(request, passed, context.hasPace(Pace.TASKS));
+        elsewhere = plan.tasks(task -> project.isSetAside(task) && savedIn(task) == null);
     }
 
     /** @param typed the command, for the advice to repeat it with {@code --ours} */
     public void run(String typed) throws IOException {
         var text = new TaskStartText(context, passed, target, plan::isCurrent);
         requireReadable(typed);
+        var displaced = elsewhere.stream().filter(task -> plan.fateOf(task) == StartPlan.Fate.GETS_OURS).toList();
+        if (!displaced.isEmpty() && !request.withOurs()) {
+            throw new LabException(text.refusalToDisplace(displaced, typed));
+        }
         Move move;
         try (var analysis = new Analysis(Analysis.jarsOf(Errors.class, Logger.class))) {
             move = new Move(project, plan.forMove(), analysis);
@@ -65,10 +74,13 @@ public final class TaskStart {
             }
             bringBackSavedAnswers(move);
         }
+        var record = passed.asRecord().at(target, project.record().release());
         var copy = lab.shared().write(project, move.files(), lab);
-        saveRecord(move, copy);
+        saveRecord(record, move, copy);
+        new CarriedProgress(context).save();
         new LabStart(lab, context).begin();
         text.sayWhatHappened(move, returned, copy, plan.restores());
+        text.sayWhatIsElsewhere(elsewhere.stream().filter(target::includes).toList());
         text.sayWhatToWrite();
     }
 
@@ -120,20 +132,22 @@ public final class TaskStart {
         }
     }
 
+    /** Returns the name of the copy on this computer that has an answer which was set aside, or null. */
     private String savedIn(Piece task) {
-        return context.progress().task(task).savedIn();
+        var name = context.progress().task(task).savedIn();
+        return name != null && Files.isDirectory(lab.aside().resolve(name)) ? name : null;
     }
 
     // ---- the record ----
 
-    private void saveRecord(Move move, Optional<Path> copy) throws IOException {
-        var record = passed.asRecord().at(target, project.record().release());
+    private void saveRecord(ProjectRecord before, Move move, Optional<Path> copy) throws IOException {
+        var record = before;
         var after = project.with(move.files(), record);
         var copies = new HashMap<Piece, String>();
         for (var task : project.tasks()) {
             copyWithAnswer(task, move, copy).ifPresent(name -> copies.put(task, name));
             record = move.keeps(task) ? withKept(record, task, after)
-                : withReplaced(record, task, after, copies.containsKey(task));
+                : withReplaced(record, task, after, copies.containsKey(task) || elsewhere.contains(task));
         }
         if (plan.restores() || after.outdated().isEmpty()) {
             record = record.at(target, lab.shared().ours().changes().latest());
@@ -158,9 +172,9 @@ public final class TaskStart {
     /** A verdict follows the answer, whose checksum changes if one of its helpers had to be renamed. */
     private ProjectRecord withKept(ProjectRecord record, Piece task, ReaderProject after) {
         if (solved.contains(task)) {
-            return record.withPassed(task, after.checksum(task));
+            return record.with(record.earned().with(task, Earned.Kind.PASSED, after.checksum(task)));
         }
-        return passed.withVerdict(record, task, after.checksum(task));
+        return record.with(passed.withVerdict(record.earned(), task, after.checksum(task)));
     }
 
     private ProjectRecord withReplaced(ProjectRecord record, Piece task, ReaderProject after, boolean isSetAside) {

@@ -46,6 +46,25 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         return String.join(System.lineSeparator(), lines);
     }
 
+    String refusalToDisplace(List<Piece> tasks, String typed) {
+        return String.join(System.lineSeparator(), "nothing has changed, because our answers would take the place of yours.",
+            setAside(tasks), "To get it back, run this command there, and then push and pull.",
+            "To write it again here: " + OwnBrokerProject.restoring(Stop.of(tasks.get(0)), context.hasPace(Pace.TASKS)),
+            "To go on without it: " + typed + " --ours");
+    }
+
+    void sayWhatIsElsewhere(List<Piece> tasks) {
+        if (!tasks.isEmpty()) {
+            say("%s", setAside(tasks));
+        }
+    }
+
+    private static String setAside(List<Piece> tasks) {
+        return Paragraph.indented("", ("Your work on %s was set aside when you went back, but this clone doesn't have that copy. "
+            + "If that was on another computer, it's in .lab/aside there.")
+            .formatted(tasks.stream().map(Verdict::titleOf).collect(Collectors.joining(", "))));
+    }
+
     void sayWhatHappened(Move move, List<Piece> returned, Optional<Path> copy, boolean hasRestored) {
         var project = before.project();
         copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));

@@ -227,7 +227,7 @@ class PaceTest {
     }
 
     private Passed passed() {
-        return new Passed(course.ownBroker().read(), course.progress());
+        return new Passed(course.ownBroker().read(), course.progress(), course.ownBroker());
     }
 
     private void choose(Pace pace) throws IOException {

@@ -71,7 +71,7 @@ class TasksTest {
     @DisplayName("keeps an answer that has been green, but not one whose step was green only before its stub")
     void wasGreen() throws Exception {
         answer("return Errors.NONE; // mine");
-        new Passed(lab.shared().read(), course.progress()).noteGreen(new Stop(31, 3)::equals);
+        new Passed(lab.shared().read(), course.progress(), lab.shared()).noteGreen(new Stop(31, 3)::equals);
         new Milestones(course.progress()).checked(lab.file(), Map.of(3, true));
         new Milestones(course.progress()).checked(lab.file(), Map.of(3, false));
         assertThat(start("32 1 --tasks --ours")).contains("yours   Topics.validate");
