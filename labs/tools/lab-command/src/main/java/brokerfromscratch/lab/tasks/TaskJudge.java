@@ -89,6 +89,11 @@ public final class TaskJudge {
         return matching(written, task -> tested.get(task.id()).state() == State.SOLVED);
     }
 
+    /** Returns true if an answer that {@link #solvedOf} has tested is wrong, or doesn't compile. */
+    boolean hasFailed(Piece task) {
+        return tested.get(task.id()).state() == State.FAILING;
+    }
+
     private void test(RulesRun tests, List<Piece> written) throws IOException {
         var untested = matching(lab.pieces().tasks(), task -> !written.contains(task) && switch (project.state(task)) {
             case OPEN -> true;
@@ -185,7 +190,8 @@ public final class TaskJudge {
         var reached = matching(project.tasks(), step::includes);
         var hasLostAll = reached.size() > 1 && project.syntaxErrors().isEmpty()
             && reached.stream().allMatch(task -> project.state(task) == TaskState.ABSENT);
-        return (step.equals(Stop.BEGINNING) || project.record().pace() == Pace.DESIGN || hasLostAll) && project.hasOwnCode();
+        var hasLeftOurDesign = step.equals(Stop.BEGINNING) || project.record().pace() == Pace.DESIGN || hasLostAll;
+        return hasLeftOurDesign && project.hasOwnCode();
     }
 
     private TaskResult absent(Piece task) {
@@ -195,7 +201,8 @@ public final class TaskJudge {
         } else if (step.includes(task) && project.syntaxErrors().containsKey(task.path())) {
             return TaskResult.of(task, State.NOT_FOUND, task.file() + " has a syntax error");
         }
-        var isPassedOver = Stop.of(task).comesBefore(step) || step.includes(task) && project.given(task) != null;
+        var wasGiven = step.includes(task) && project.given(task) != null;
+        var isPassedOver = Stop.of(task).comesBefore(step) || wasGiven;
         return isPassedOver ? TaskResult.of(task, State.NOT_FOUND, "the project continues without this method")
             : TaskResult.of(task, State.OPEN, "not reached yet");
     }

@@ -3,7 +3,9 @@ package brokerfromscratch.lab.tasks;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabStart;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -25,12 +27,11 @@ import java.util.Optional;
 
 /**
  * Leads a learner through labs 31 to 38 task by task. It stops at each step that has a task, and at the end of each lab, where
- * {@code lab check} runs the stock clients. Where it goes next depends on the project, and only the checks on this computer's
- * progress.
+ * {@code lab check} runs the stock clients. Where it goes next depends only on the project and its record.
  */
 public final class TaskRoute {
-    /** For a lab whose own checks are green, in a fresh clone or after a jump. */
-    public static final String NOT_DONE_YET = "The lab will count as done once the earlier ones have passed on this computer.";
+    /** For a lab whose own checks are green, after a jump. */
+    public static final String NOT_DONE_YET = "The lab will count as done once the earlier ones have passed.";
 
     private final LearnerContext context;
     private final Progress progress;
@@ -62,16 +63,17 @@ public final class TaskRoute {
         return new NextStep(context, lab -> through(lab, context).flatMap(TaskRoute::advice));
     }
 
-    /** Makes the project's lab the current one, because Git may have brought the project from another computer. */
+    /** Takes over the project's lab and what was earned with it, because Git may have brought it from another computer. */
     public static void followProject(LearnerContext context) {
         var shared = context.course().ownBroker();
         var record = shared.record();
-        var current = context.progress().current();
-        var isElsewhere = current.map(lab -> lab.matches("3[1-8]") && record.pace() == Pace.TASKS && record.step() != null
-            && !lab.equals(String.valueOf(record.step().lab()))).orElse(true);
-        if (isElsewhere && (ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty())) {
+        var isElsewhere = context.progress().current()
+            .map(lab -> lab.matches("3[1-8]") && record.bindsStep() && !lab.equals(String.valueOf(record.step().lab())))
+            .orElseGet(() -> ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty());
+        if (isElsewhere) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }
+        new CarriedProgress(context).load();
     }
 
     /** Returns the job for a lab's own steps and moment. That is all the learner has to wait for. */
@@ -100,12 +102,20 @@ public final class TaskRoute {
         return stepIn(lab.lab()).filter(step -> step < lab.file().steps().size());
     }
 
-    /** Returns {@code 2 of 5 tasks}. Those that we filled in don't count as done. */
+    /** Returns {@code 2 of 5 tasks}. It counts the learner's own answers that have passed their quick tests. */
     public String tally(CourseLab lab) {
         var passed = Passed.of(context);
         var tasks = shared.pieces().tasks().stream().filter(task -> String.valueOf(task.lab()).equals(lab.lab())).toList();
         return "%d of %d tasks".formatted(tasks.stream().filter(task -> passed.project().state(task) == TaskState.READERS
-            && passed.project().given(task) != Given.ANSWER && passed.has(task)).count(), tasks.size());
+            && passed.project().given(task) != Given.ANSWER && passed.hasPassed(task)).count(), tasks.size());
+    }
+
+    /** Call this after a check, because a green step alone doesn't make its tasks count. */
+    public void testGreenAnswers(LabReport report) throws IOException {
+        if (report.problem() == null) {
+            new TaskGate(context, here())
+                .testGreen(stop -> report.lab().lab().equals(String.valueOf(stop.lab())) && report.isGreen(stop.step()));
+        }
     }
 
     public List<Piece> pending() {
@@ -121,7 +131,10 @@ public final class TaskRoute {
 
     /** Returns true if {@link #goOn} would bring new code without waiting for a task. */
     public boolean canGoOn() {
-        return shared.read().isIncomplete() || pending().isEmpty() && next().isPresent() && obstacle().isEmpty();
+        if (shared.read().isIncomplete()) {
+            return true;
+        }
+        return pending().isEmpty() && next().isPresent() && obstacle().isEmpty();
     }
 
     /** Returns the tasks that would get our answers on the way to a later lab. */
@@ -189,10 +202,11 @@ public final class TaskRoute {
         return context.course().ownBrokerLab(here().lab());
     }
 
-    /** The earlier labs needn't be done, because they may have been skipped, or checked on another computer. */
+    /** The earlier labs needn't be done, because they may have been skipped. */
     private boolean hasPassedLab() {
         var saved = progress.lab(lab().lab());
-        return isAtEndOfLab() && (saved.isFinished() || saved.isGreenAlone(lab().file()));
+        var isGreen = saved.isFinished() || saved.isGreenAlone(lab().file());
+        return isAtEndOfLab() && isGreen;
     }
 
     private boolean isAtEndOfLab() {
@@ -220,14 +234,25 @@ public final class TaskRoute {
             throw new LabException(reason);
         });
         var here = here();
-        var stays = !withOurs && shared.read().isIncomplete();
-        if (stays || withOurs || new TaskGate(context, here).letsPass() && next().isPresent()) {
-            new TaskStart(context, stays ? here : next().orElse(here), false, withOurs).run(LearnerContext.type("start"));
-            return;
+        var typed = LearnerContext.type("start");
+        if (withOurs) {
+            new TaskStart(context, StartRequest.onward(next().orElse(here), true)).run(typed);
+        } else if (shared.read().isIncomplete()) {
+            new TaskStart(context, StartRequest.onward(here, false)).run(typed);
+        } else {
+            var hasPassed = new TaskGate(context, here).letsPass();
+            if (hasPassed && next().isPresent()) {
+                new TaskStart(context, StartRequest.onward(next().get(), false)).run(typed);
+            } else {
+                stayAt(here);
+            }
         }
-        if (!shared.read().position().isRecorded() || ProjectRecord.in(shared.sources()).isEmpty()) {
-            shared.save(Passed.of(context).asRecord().withPace(Pace.TASKS));
-        }
+    }
+
+    /** The record changes only if it lacks something, as after an update, or if Git has merged it. */
+    private void stayAt(Stop here) throws IOException {
+        shared.save(Passed.of(context).asRecord().withPace(Pace.TASKS));
+        new CarriedProgress(context).save();
         progress.started(String.valueOf(here.lab()));
         if (pending().isEmpty()) {
             context.terminal().say("%s", nextStep(context).asParagraph());
@@ -250,16 +275,28 @@ public final class TaskRoute {
         return Optional.empty();
     }
 
+    /** Brings the learner to a task, unless they have reached it. */
+    public void catchUp(Piece task, boolean withOurs) throws IOException {
+        obstacle().ifPresent(reason -> {
+            throw new LabException(reason);
+        });
+        new CatchUp(context, task).run(withOurs);
+    }
+
     /** Opens a lab that the learner has named. Only a step number takes the project back to an earlier lab. */
     public void open(OwnBrokerLab lab, Integer stepOrNull, boolean withOurs) throws IOException {
         var here = here();
         var typed = LearnerContext.type("start", lab.lab());
+        var isLater = here.lab() < numberOf(lab);
+        var canJump = isLater && !shared.read().hasOtherDesign();
+        var hasWorkLeft = !hasPassedLab() || !pending().isEmpty();
+        var isInProgress = here.lab() == numberOf(lab) && hasWorkLeft;
         if (stepOrNull != null) {
-            new TaskStart(context, new Stop(numberOf(lab), lab.file().step(stepOrNull).number()), true, withOurs)
-                .run(typed + " " + stepOrNull);
-        } else if (shared.isEmpty() || here.lab() < numberOf(lab) && !shared.read().hasOtherDesign()) {
-            new TaskStart(context, firstStopOf(lab), false, withOurs).run(typed);
-        } else if (here.lab() < numberOf(lab) || here.lab() == numberOf(lab) && !(hasPassedLab() && pending().isEmpty())) {
+            var target = new Stop(numberOf(lab), lab.file().step(stepOrNull).number());
+            new TaskStart(context, StartRequest.ofStep(target, withOurs)).run(typed + " " + stepOrNull);
+        } else if (shared.isEmpty() || canJump) {
+            new TaskStart(context, StartRequest.onward(firstStopOf(lab), withOurs)).run(typed);
+        } else if (isLater || isInProgress) {
             progress.started(String.valueOf(here.lab()));
             goOn(withOurs);
         } else {
