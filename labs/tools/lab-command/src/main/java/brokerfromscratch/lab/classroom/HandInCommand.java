@@ -149,7 +149,7 @@ public final class HandInCommand implements Callable<Integer> {
         var reached = new HashSet<String>();
         return check -> {
             var ownPart = check.isMoment() ? "The moment" : "Step " + check.step();
-            var part = check.isOfEarlierLab() ? check.earlierLab() : ownPart;
+            var part = check.isOfEarlierLab() ? "Lab " + check.earlierLab() : ownPart;
             if (reached.add(part)) {
                 terminal.say("  %s ...", part);
             }
