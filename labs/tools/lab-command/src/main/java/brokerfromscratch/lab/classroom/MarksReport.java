@@ -12,8 +12,11 @@ record MarksReport(Term term, List<Grade> run, Terminal terminal) {
     /** @param commandFor returns the command that grades this run's submissions for a lab */
     void tell(Term before, UnaryOperator<String> commandFor) {
         for (var lab : term.labs()) {
-            term.everybody().forEach(person -> gradeIn(before, person, lab).filter(Grade::hasResults).ifPresent(old ->
-                gradeIn(term, person, lab).ifPresent(now -> tellChange(person, old, now))));
+            if (before.labs().contains(lab)) {
+                var missing = Grade.without(Grade.Origin.NONE, lab, Grade.State.MISSING, "");
+                before.everybody().forEach(person -> gradeIn(term, person, lab)
+                    .ifPresent(now -> tellChange(person, gradeIn(before, person, lab).orElse(missing), now)));
+            }
             if (term.tasksCountedIn(lab).isEmpty()) {
                 tellIfLeftWithChecks(lab);
             } else {

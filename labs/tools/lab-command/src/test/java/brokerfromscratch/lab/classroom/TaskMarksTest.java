@@ -150,9 +150,10 @@ class TaskMarksTest {
         run(BY_TASKS, sent("D", "day 2", SOLVED, SOLVED, OPEN, OPEN), sent("B", "day 2", SOLVED, OPEN, SOLVED, OPEN));
         assertThat(printed.toString()).contains("D, 31-a: has since solved Task.t1", "grade for 31-a").doesNotContain("changed");
 
-        run(BY_TASKS, sent("D", "day 2", SOLVED, SOLVED), sent("B", "day 2", SOLVED, OPEN));
+        run(BY_TASKS, sent("D", "day 2", SOLVED, SOLVED), sent("B", "day 2", SOLVED, OPEN), sent("C", "day 2", OPEN, OPEN));
 
-        assertThat(printed.toString()).contains("D, 31-a: from 1 of 2 to 2 of 2").doesNotContain("B, 31-a");
+        assertThat(printed.toString()).contains("D, 31-a: from 1 of 2 to 2 of 2", "C, 31-a: from missing to 0 of 2")
+            .doesNotContain("B, 31-a");
         assertThat(out.resolve("feedback/feedback-D.html")).content().contains("2 of 2 tasks solved");
     }
 
