@@ -3,11 +3,13 @@ package brokerfromscratch.lab.classroom;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
@@ -105,14 +107,23 @@ public final class GradeCommand implements Callable<Integer> {
         try {
             var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
             var scorers = scorers(submissions, extra, runner, terminal);
-            var labs = byTasks ? course.ownBrokerLabs() : scorers.keySet();
-            book.count(labs.stream().map(CourseLab::folder).toList(), byTasks);
+            var before = book.asStored();
+            scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
             var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, false))
                 .run(scorers, jobs);
-            return summary(grades, save(book, grades, true), repository, terminal);
+            var term = save(book, grades, true);
+            var exitCode = summary(grades, term, repository, terminal);
+            new MarksReport(term, grades, terminal).tell(before, this::commandFor);
+            return exitCode;
         } finally {
             Folders.deleteIfPossible(work);
         }
+    }
+
+    /** Returns the command that counts the tasks of the same submissions for another lab. */
+    private String commandFor(String otherLab) {
+        return LearnerContext.type("grade", OperatingSystem.quotedForShell(folder.toString()), "--lab", otherLab.substring(0, 2),
+            "--tasks --out", OperatingSystem.quotedForShell(out.toString())) + (withOptional ? " --with-optional" : "");
     }
 
     private static List<Integer> stretchSteps(Course course, String folderOfLab) {
@@ -214,6 +225,9 @@ public final class GradeCommand implements Callable<Integer> {
         tellWho("pairs", "", term, isNew.and(row -> row.people().size() > 1), terminal);
         tellWho("copies", "notes on ", term, isNew.and(row -> !row.copies().isEmpty()), terminal);
         term.rows().stream().filter(isNew).forEach(row -> tellWhoWrote(row, terminal));
+        if (term.rows().stream().anyMatch(isNew.and(row -> row.grade().countsTasks()))) {
+            terminal.tell("", SameAsOurs.CAUTION);
+        }
         terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
         terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
         terminal.tell("totals", "%s", repository.show(out.resolve(GradeTable.TOTALS)));
@@ -229,7 +243,8 @@ public final class GradeCommand implements Callable<Integer> {
     private static void tellWhoWrote(Term.Row row, Terminal terminal) {
         var grade = row.grade();
         if (grade.taskScore().isPresent()) {
-            terminal.tell("tasks", "%s, %s: %s", row.name(), grade.lab(), TaskResult.summary(grade.tasksShown()));
+            terminal.tell("tasks", "%s, %s: %s%s", row.name(), grade.lab(), TaskResult.summary(grade.tasksShown()),
+                grade.countsTasks() ? "; of the solved, " + new SameAsOurs(grade.counted()).inWords() : "");
         }
         if (!grade.ourShare().isEmpty() && !grade.ourShare().startsWith(Grade.AROUND_TASKS)) {
             terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), grade.ourShare());

@@ -2,6 +2,8 @@ package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.Verdict;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -10,11 +12,13 @@ import java.util.stream.Collectors;
 /**
  * Who wrote one task of a small broker, and whether it is right. Hand-in files and grade books store these components.
  *
- * @param id     such as {@code 33-original}
- * @param method such as {@code Sequences.originalOf}
- * @param remark the reason for the state, or an empty text
+ * @param id         such as {@code 33-original}
+ * @param method     such as {@code Sequences.originalOf}
+ * @param remark     the reason for the state, or an empty text
+ * @param sameAsOurs whether a solved task has our code; null for other tasks, and in files up to release 11
  */
-public record TaskResult(String id, int step, String method, State state, String remark) {
+public record TaskResult(String id, int step, String method, State state, String remark,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Boolean sameAsOurs) {
     /** The remark on an answer of ours that the reader has edited. */
     static final String CHANGED = "changed afterward";
 
@@ -43,12 +47,12 @@ public record TaskResult(String id, int step, String method, State state, String
         }
     }
 
-    /** The grade books of release 10 have an edited answer of ours as solved, with this remark. */
-    public TaskResult {
-        if ("began as the course's answer".equals(remark)) {
-            state = State.FILLED_IN_BY_US;
-            remark = CHANGED;
-        }
+    public TaskResult(String id, int step, String method, State state, String remark) {
+        this(id, step, method, state, remark, null);
+    }
+
+    static TaskResult solved(Piece task, boolean sameAsOurs) {
+        return new TaskResult(task.id(), task.step(), Verdict.titleOf(task), State.SOLVED, "", sameAsOurs);
     }
 
     static TaskResult of(Piece task, State state, String remark) {
@@ -58,6 +62,11 @@ public record TaskResult(String id, int step, String method, State state, String
     /** Returns the lab's number, such as {@code 33}. */
     public String lab() {
         return id.substring(0, id.indexOf('-'));
+    }
+
+    @JsonIgnore
+    public boolean isSolved() {
+        return state == State.SOLVED;
     }
 
     public static long count(List<TaskResult> tasks, State state) {

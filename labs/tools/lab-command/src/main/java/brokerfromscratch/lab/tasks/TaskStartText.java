@@ -46,6 +46,25 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         return String.join(System.lineSeparator(), lines);
     }
 
+    String refusalToDisplace(List<Piece> tasks, String typed) {
+        return String.join(System.lineSeparator(), "nothing has changed, because our answers would take the place of yours.",
+            setAside(tasks), "To get it back, run this command there, and then push and pull.",
+            "To write it again here: " + OwnBrokerProject.restoring(Stop.of(tasks.get(0)), context.hasPace(Pace.TASKS)),
+            "To go on without it: " + typed + " --ours");
+    }
+
+    void sayWhatIsElsewhere(List<Piece> tasks) {
+        if (!tasks.isEmpty()) {
+            say("%s", setAside(tasks));
+        }
+    }
+
+    private static String setAside(List<Piece> tasks) {
+        return Paragraph.indented("", ("Your work on %s was set aside when you went back, but this clone doesn't have that copy. "
+            + "If that was on another computer, it's in .lab/aside there.")
+            .formatted(tasks.stream().map(Verdict::titleOf).collect(Collectors.joining(", "))));
+    }
+
     void sayWhatHappened(Move move, List<Piece> returned, Optional<Path> copy, boolean hasRestored) {
         var project = before.project();
         copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
@@ -93,9 +112,10 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         for (var task : project.tasks().stream().filter(each -> !quiet.contains(each)).toList()) {
             var title = Verdict.titleOf(task);
             var state = now.project().state(task);
-            if (returned.contains(task) || move.keeps(task) && project.hasWorkIn(task)) {
+            var isKept = move.keeps(task) && project.hasWorkIn(task);
+            if (isKept || returned.contains(task)) {
                 say("  %-7s %s%s", state == TaskState.OPEN ? "begun" : "yours", title, state == TaskState.OPEN
-                    ? ", which still throws \"Your turn\"" : now.has(task) ? "" : ", which hasn't passed yet");
+                    ? ", which still throws \"Your turn\"" : now.isSettled(task) ? "" : ", which hasn't passed yet");
             } else if (!target.includes(task) && project.hasWorkIn(task)) {
                 say("  saved   %s: it comes back from that copy with step %s", title, Stop.of(task));
             } else if (target.includes(task) && state != TaskState.ABSENT) {
@@ -110,7 +130,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
     private String remarkOnReplaced(Piece task) {
         if (before.project().hasWorkIn(task)) {
             return ", which has replaced yours at %s:%d%s".formatted(task.file(), before.project().lineOf(task),
-                before.hadOnce(task) && !before.has(task) ? ". That was edited since it passed, and now fails" : "");
+                before.wasEverSettled(task) && !before.isSettled(task) ? ". That was edited since it passed, and now fails" : "");
         }
         return Optional.ofNullable(context.progress().task(task).savedIn()).map(lab().aside()::resolve).filter(Files::exists)
             .map(copy -> "; yours stays in " + context.repository().show(copy)).orElse("");
@@ -141,7 +161,8 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         for (var task : tasks) {
             var source = project.files().get(task.path());
             var stub = source.indexOf(Task.YOUR_TURN + task.task().method() + '"');
-            say("  write   %s (piece %d in the chapter)", Verdict.titleOf(task), task.number());
+            var piece = context.hasPace(Pace.LINES) ? " (piece %d in the chapter)".formatted(task.number()) : "";
+            say("  write   %s%s", Verdict.titleOf(task), piece);
             say("  open    %s:%d", context.repository().show(lab.sourceRoot().resolve(task.path())),
                 stub < 0 ? project.lineOf(task) : source.substring(0, stub).lines().count());
         }
@@ -153,13 +174,17 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         say("%s", tasks.isEmpty() ? "  This step has no task." : "  test    " + quickTests);
         say("  then    %s", LearnerContext.type("check", lab.lab(), step.number()));
         say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));
+        if (context.pace().isEmpty()) {
+            say("This was for one step only. To go on task by task: %s", LearnerContext.type("--pace tasks"));
+        }
     }
 
     /** The reading includes the steps without a task that were passed over. */
     private String whereToRead(List<Piece> open) {
+        var withinStep = open.isEmpty() ? "to its end" : "in step " + target.step();
         return before.project().tasks().stream().filter(task -> task.lab() == target.lab() && target.includes(task))
             .filter(task -> !open.contains(task)).map(Piece::step).reduce(Math::max)
-            .map(last -> last < target.step() ? "from step " + (last + 1) : "to its end").orElse("from the beginning");
+            .map(last -> last < target.step() ? "from step " + (last + 1) : withinStep).orElse("from the beginning");
     }
 
     private void sayHowToGoOn(List<Piece> tasks, String quickTests) {
