@@ -20,6 +20,12 @@ public final class EditorText {
             .getBytes(encodingOf(earlier));
     }
 
+    /** Returns false if decoding and encoding would change a character, as with some bytes of Shift JIS. */
+    public static boolean survivesRewriting(byte[] bytes) {
+        var text = new String(bytes, encodingOf(bytes));
+        return Arrays.equals(text.getBytes(encodingOf(bytes)), bytes);
+    }
+
     /** A source begins with a character of ASCII, which has a zero byte in UTF-16. */
     private static Charset encodingOf(byte[] bytes) {
         if (bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)) {

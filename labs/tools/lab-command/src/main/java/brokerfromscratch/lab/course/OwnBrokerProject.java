@@ -77,14 +77,17 @@ public final class OwnBrokerProject {
         }
     }
 
-    /** Returns the project's record, or else what release 10 kept in the progress file. Only {@link #read} checks it. */
+    /** Returns the project's record, or else what release 10 kept in the progress file. That file also backs up the pace. */
     public ProjectRecord record() {
-        return ProjectRecord.in(sources).orElseGet(Progress.of(repository)::earlierRecord);
+        var record = ProjectRecord.in(sources).orElseGet(Progress.of(repository)::earlierRecord);
+        var hasLostPace = record.pace() == null && !ProjectRecord.isIntactIn(sources);
+        return hasLostPace ? record.withPace(Progress.of(repository).earlierRecord().pace()) : record;
     }
 
     public synchronized void save(ProjectRecord record) throws IOException {
         record.writeTo(sources);
         Progress.of(repository).recordMoved(record.pace());
+        Progress.of(repository).noteRecord(record);
     }
 
     /**
@@ -111,16 +114,24 @@ public final class OwnBrokerProject {
                 .equals(OwnBrokerSource.EMPTY.files().getOrDefault(MarkedLayer.name(sources, file), "").lines().toList()));
     }
 
+    /** In a new clone, a project that has lost its record can look just like one from before release 11. */
+    public Optional<String> remarkOnNoRecord() {
+        var isUnexplained = ProjectRecord.in(sources).isEmpty() && record().equals(ProjectRecord.NONE) && !isEmpty();
+        return isUnexplained ? Optional.of("Your project has no position.yaml. To go on task by task: "
+            + LearnerContext.type("start --tasks")) : Optional.empty();
+    }
+
     /** Reads the learner's project, without any file that exceeds our limits. */
     public synchronized ReaderProject read() {
         try {
             var files = new TreeMap<>(OwnBrokerSource.read(sources).files());
             var record = record();
-            if (last == null || !last.files().equals(files) || !last.record().equals(record)) {
+            var isBound = record.bindsStep() && ProjectRecord.isIntactIn(sources);      // what release 10 kept is only a hint
+            if (last == null || !last.files().equals(files) || !last.record().equals(record) || last.isBound() != isBound) {
                 if (excessIn(sources).isPresent()) {
                     files.keySet().removeIf(path -> excessIn(sources.resolve(path)).isPresent());
                 }
-                last = new ReaderProject(ours(), files, record);
+                last = new ReaderProject(ours(), files, record, isBound);
             }
             return last;
         } catch (NoSuchFileException e) {
@@ -160,6 +171,10 @@ public final class OwnBrokerProject {
      */
     public Optional<Path> write(ReaderProject before, Map<String, String> files, OwnBrokerLab lab) throws IOException {
         var old = OwnBrokerSource.read(sources).files();
+        var changed = new TreeMap<String, byte[]>();
+        for (var path : files.keySet().stream().filter(path -> !files.get(path).equals(old.get(path))).toList()) {
+            changed.put(path, encoded(path, files.get(path)));
+        }
         var copy = old.equals(files) || isEmpty() ? Optional.<Path>empty() : Optional.of(lab.starters().saveAll());
         if (!read().files().equals(before.files())) {
             throw new LabException("a file was saved while this command ran, so it has changed nothing. Run it again");
@@ -168,13 +183,35 @@ public final class OwnBrokerProject {
         for (var path : old.keySet().stream().filter(path -> !files.containsKey(path)).toList()) {
             Files.delete(sources.resolve(path));
         }
-        for (var path : files.keySet().stream().filter(path -> !files.get(path).equals(old.get(path))).toList()) {
-            var file = sources.resolve(path);
-            Files.createDirectories(file.getParent());
-            Files.write(file, EditorText.encodedLike(Files.exists(file) ? Files.readAllBytes(file) : new byte[0],
-                files.get(path)));
+        for (var file : changed.entrySet()) {
+            Files.createDirectories(sources.resolve(file.getKey()).getParent());
+            Files.write(sources.resolve(file.getKey()), file.getValue());
         }
         return copy;
+    }
+
+    private byte[] encoded(String path, String text) throws IOException {
+        var file = sources.resolve(path);
+        if (Files.exists(file) && !Files.isWritable(file)) {
+            throw new LabException("nothing has changed, because %s is read-only. Make it writable".formatted(path));
+        }
+        var bytes = EditorText.encodedLike(Files.exists(file) ? Files.readAllBytes(file) : new byte[0], text);
+        if (!EditorText.decoded(bytes).equals(text)) {
+            throw new LabException("nothing has changed, because the encoding of %s lacks some characters. Save it as UTF-8"
+                .formatted(path));
+        }
+        return bytes;
+    }
+
+    /** Returns false if {@link #write} would damage characters that a file has now. */
+    public boolean survivesRewriting(String path) {
+        try {
+            return EditorText.survivesRewriting(Files.readAllBytes(sources.resolve(path)));
+        } catch (NoSuchFileException e) {
+            return true;                            // an editor is replacing it
+        } catch (IOException e) {
+            throw new LabException("cannot read your project: " + e, e);
+        }
     }
 
     /** Returns the command that restores the given code of a step, at any pace. */

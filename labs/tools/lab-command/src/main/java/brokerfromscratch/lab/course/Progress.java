@@ -65,6 +65,8 @@ public final class Progress {
         public Set<String> incidents = new TreeSet<>();     // those that were repaired
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         public int piecesRelease;
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        public boolean hasSeenRecord;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonDeserialize(as = TreeSet.class)
         public Set<String> carried = new TreeSet<>();       // the milestones of position.yaml that this file has, too
@@ -139,6 +141,17 @@ public final class Progress {
         });
     }
 
+    /** Returns true if the small broker was going task by task when its record was last seen. */
+    public boolean hasSeenRecord() {
+        return read().hasSeenRecord;
+    }
+
+    public void noteRecord(ProjectRecord record) {
+        if (hasSeenRecord() != record.bindsStep()) {
+            change(place -> place.hasSeenRecord = record.bindsStep());
+        }
+    }
+
     Set<String> carried() {
         return read().carried;
     }
@@ -193,6 +206,7 @@ public final class Progress {
                 place.tasks = saved.tasks;
                 place.givenUpTo = saved.givenUpTo;
                 place.carried = saved.carried;
+                place.hasSeenRecord = saved.hasSeenRecord;
             });
         }
         var theirs = saved.labs.get(lab.lab());
@@ -242,6 +256,7 @@ public final class Progress {
             if (lab.equals(String.valueOf(OwnBrokerSource.FIRST_LAB))) {
                 place.givenUpTo = null;
                 place.carried.clear();
+                place.hasSeenRecord = false;
             }
         });
         changeLab(lab, progress -> {

@@ -11,6 +11,7 @@ import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +26,11 @@ public final class CourseOverview {
 
     /** Prints at most 23 lines of 80 columns, with one next step. */
     static void showBriefly(LearnerContext context) {
+        var mishap = context.progress().current().flatMap(lab -> ProjectCheck.before(context.lab(lab), context));
+        if (mishap.isPresent()) {
+            context.terminal().say("%s", mishap.get().text());
+            return;
+        }
         context.course().forNewcomer(context.progress())
             .ifPresentOrElse(route -> welcome(route, context), () -> showPlace(context));
         other("--route", "the other routes, and how to choose one", context);
@@ -60,7 +66,8 @@ public final class CourseOverview {
         var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
         var pace = context.pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
         terminal.say(isFromScratch
-            ? pace.orElse("You write all of it, either line by line from the book or with your own design.")
+            ? pace.or(context.course().ownBroker()::remarkOnNoRecord)
+                .orElse("You write all of it, either line by line from the book or with your own design.")
             : "You can start anywhere: our code fills in for any lab you skip.");
         terminal.say("");
         context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),

@@ -9,7 +9,9 @@ import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
@@ -36,6 +38,7 @@ public final class HintCommand extends LearnerCommand {
     @Override
     int at(LearnerContext context) throws IOException {
         var lab = context.labForStep("hint", typed, typedStep);
+        ProjectCheck.before(lab, context).filter(any -> typedStep == null).ifPresent(Mishap::refuse);
         var step = context.step(lab.file(), typedStep);
         var terminal = context.terminal();
         var open = openTask(context, lab, typedStep == null ? null : step);

@@ -7,6 +7,8 @@ import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ProjectRecord;
+import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.ProjectCheck;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,10 +44,16 @@ public record RouteChoice(LearnerContext context) {
         context.course().routes().stream().filter(Route::isFromScratch)
             .forEach(route -> context.progress().routeChosen(route.name()));
         var project = context.course().ownBroker();
-        if (project.isEmpty() && ProjectRecord.in(project.sources()).isEmpty()) {
+        var isUnbegun = project.isEmpty() && ProjectRecord.in(project.sources()).isEmpty();
+        var mustNameStep = pace == Pace.TASKS && ProjectCheck.isRecordLost(context);
+        if (isUnbegun || mustNameStep) {
             context.progress().paceChosen(pace);
-        } else {
-            project.save(project.record().withPace(pace));
+        } else if (!context.hasPace(pace)) {
+            new ProjectCheck(context).newerRelease().ifPresent(Mishap::refuse);
+            var record = project.record();
+            // A step that the learner has typed their way past must not become binding. The next start records the new one.
+            var isStale = pace == Pace.TASKS && !project.read().position().isRecorded();
+            project.save(record.at(isStale ? null : record.step(), record.release()).withPace(pace));
         }
     }
 

@@ -8,6 +8,8 @@ import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.StartRequest;
 import brokerfromscratch.lab.tasks.StubRequest;
 import brokerfromscratch.lab.tasks.TaskNames;
@@ -117,6 +119,12 @@ public final class StartCommand extends LearnerCommand {
             }
         }
         var lab = lab(context);
+        if (lab instanceof OwnBrokerLab && ProjectCheck.isRecordLost(context)) {
+            if (stepOrNull == null) {
+                ProjectCheck.before(lab, context).ifPresent(Mishap::refuse);
+            }
+            new RouteChoice(context).choose(Pace.TASKS);        // the pace was lost with the record
+        }
         var route = TaskRoute.through(lab, context);
         if (route.isPresent()) {
             route.get().open((OwnBrokerLab) lab, stepOrNull, ours);

@@ -15,6 +15,9 @@ public record Task(List<String> signature, List<String> body, List<String> alter
     /** The start of the message that a stub throws. The method's name follows. */
     public static final String YOUR_TURN = "Your turn: ";
 
+    /** The start of a stub's comment. The name of its test follows. */
+    public static final String TODO = "// TODO: write this method. Its test is ";
+
     private static final int BODY_INDENT = 8;
     private static final String END = "    }";
 
@@ -46,7 +49,7 @@ public record Task(List<String> signature, List<String> body, List<String> alter
 
     /** Returns the body that the reader starts with. An IDE lists its comment, and can't find the test in any other way. */
     public List<String> stub() {
-        return bodyOf("// TODO: write this method. Its test is " + test + ".\n"
+        return bodyOf(TODO + test + ".\n"
             + "throw new UnsupportedOperationException(\"" + YOUR_TURN + method() + "\");");
     }
 

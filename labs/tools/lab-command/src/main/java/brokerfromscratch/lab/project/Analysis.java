@@ -30,6 +30,10 @@ public final class Analysis implements AutoCloseable {
     /** @param units by path. Their names are resolved, even if there is an error in a method */
     record Outcome(Map<String, CompilationUnitTree> units, Trees trees, Optional<CompileError> firstError) {}
 
+    /** Java 17 on any JDK, as for {@code lab check}. JDK 17 is faster without that option. */
+    private static final List<String> OPTIONS = Runtime.version().feature() == 17 ? List.of("-proc:none", "-nowarn")
+        : List.of("-proc:none", "-nowarn", "--release", "17");
+
     private final StandardJavaFileManager manager;
 
     /** @param classPath the jars that a small broker may use */
@@ -56,7 +60,7 @@ public final class Analysis implements AutoCloseable {
         paths.forEach(path -> sources.add(ParsedFile.forJavac(path, program.get(path))));
         var problems = new DiagnosticCollector<JavaFileObject>();
         var task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-            .getTask(null, manager, problems, List.of("-proc:none", "-nowarn"), null, sources);
+            .getTask(null, manager, problems, OPTIONS, null, sources);
         var units = new LinkedHashMap<String, CompilationUnitTree>();
         try {
             task.parse().forEach(unit -> units.put(paths.get(units.size()), unit));

@@ -18,8 +18,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Where a project is: its step, and the version of each of our files that it is based on. The record says so, unless the code
- * clearly fits something else, because an editor can save an old buffer, and Git can bring back some files without the others.
+ * Where a project is: its step, and the version of each of our files that it is based on. Task by task, the record names the
+ * step. At the other paces, readers type their way past the record, so the code decides. A file's version always follows from its
+ * code, because an editor can save an old buffer.
  *
  * <p>Code is compared by its phrases of three tokens, so layout, order and a few edits hardly matter.
  */
@@ -31,30 +32,51 @@ public final class Position {
     private final Map<String, Set<String>> ofVersion;
     private final Map<String, Integer> applied = new TreeMap<>();           // how many pieces each file has, by path
     private final Map<Set<String>, Integer> scores = new IdentityHashMap<>();
+    private final List<Stop> steps;
+    private final Stop stepOfCode;
     private final Stop step;
     private final boolean isRecorded;
 
-    /** @param files texts by their path, without the bodies of answers, which may resemble any of our code */
-    Position(OurCode ours, Map<String, String> files, Stop recordedOrNull) {
-        var all = ours.pieces();
+    /**
+     * @param files   texts by their path, without the bodies of answers, which may resemble any of our code
+     * @param isBound true if the recorded step counts, whatever the code looks like
+     */
+    Position(OurCode ours, Map<String, String> files, ProjectRecord record, boolean isBound) {
+        var all = ours.pieces().all();
         ofVersion = ours.phrases();
-        pieces = all.all().stream().collect(Collectors.groupingBy(Piece::path));
+        pieces = all.stream().collect(Collectors.groupingBy(Piece::path));
         files.forEach((path, text) -> found.addAll(phrasesIn(path, text)));
-        var steps = Stream.concat(Stream.of(Stop.BEGINNING), all.all().stream().map(Stop::of)).distinct().toList();
-        var recorded = Optional.ofNullable(recordedOrNull).filter(stop -> stop.step() == 0 || steps.contains(stop));
-        step = closest(steps, recorded,
+        steps = Stream.concat(Stream.of(Stop.BEGINNING), all.stream().map(Stop::of)).distinct().toList();
+        var recorded = Optional.ofNullable(record.step()).filter(stop -> stop.step() == 0 || steps.contains(stop));
+        stepOfCode = closest(steps, recorded,
             stop -> pieces.keySet().stream().map(path -> phrasesOf(path, countAt(path, stop))).toList());
-        isRecorded = step.equals(recordedOrNull);
-        pieces.forEach((path, ofFile) -> {
-            // Somebody who types the pieces can be in the middle of a step. Before the recorded one, a missing piece is an edit.
-            var ends = steps.stream().map(stop -> countAt(path, stop)).toList();
-            var counts = IntStream.rangeClosed(0, ofFile.size())
-                .filter(each -> !isRecorded || each > countAt(path, step) || ends.contains(each)).boxed().toList();
-            int count = !isRecorded && !files.containsKey(path) ? 0
-                : closest(counts, Optional.of(countAt(path, step)), each -> List.of(phrasesOf(path, each)));
-            applied.put(path, count > 0 && count < ofFile.size() && isUnseen(ofFile.get(count), ofFile.get(count - 1)) ? count + 1
-                : count);
-        });
+        step = isBound ? recorded.orElse(stepOfCode) : stepOfCode;
+        isRecorded = step.equals(record.step());
+        var newer = ours.changes().after(Math.max(record.release(), ProjectRecord.FIRST_RELEASE));
+        for (var path : pieces.keySet()) {
+            var isStillToType = !isRecorded && !files.containsKey(path);
+            applied.put(path, isStillToType ? 0 : countIn(path, newer));
+        }
+    }
+
+    /** Returns how many pieces a file has. */
+    private int countIn(String path, Set<String> newer) {
+        var ofFile = pieces.get(path);
+        var candidates = IntStream.rangeClosed(0, ofFile.size()).filter(each -> mayEndAfter(each, path, newer)).boxed().toList();
+        int count = closest(candidates, Optional.of(countAt(path, step)), each -> List.of(phrasesOf(path, each)));
+        return count > 0 && count < ofFile.size() && isUnseen(ofFile.get(count), ofFile.get(count - 1)) ? count + 1 : count;
+    }
+
+    /** @param newer the ids of the pieces that were added or changed after the project's release */
+    private boolean mayEndAfter(int count, String path, Set<String> newer) {
+        if (!isRecorded || count >= countAt(path, step)) {
+            return true;                            // somebody who types the pieces can be anywhere
+        }
+        if (steps.stream().anyMatch(stop -> countAt(path, stop) == count)) {
+            return true;                            // an editor's old buffer
+        }
+        // The step may have grown since the project got it. Any other missing piece is the reader's edit.
+        return pieces.get(path).subList(count, countAt(path, step)).stream().allMatch(piece -> newer.contains(piece.id()));
     }
 
     /** A task that replaces a printed method adds no phrase, so it counts as reached with the piece before it. */
@@ -111,9 +133,19 @@ public final class Position {
         return count == 0 ? pieces.get(path).get(0).before() : pieces.get(path).get(count - 1).after();
     }
 
-    /** Returns the step whose code the project has. For another design, that is the beginning. */
+    /** Returns the step that the project is at. For another design, that is the beginning. */
     public Stop step() {
         return step;
+    }
+
+    /** Returns another step if the code clearly fits that one better, and otherwise the same. */
+    public Stop stepOfCode() {
+        return stepOfCode;
+    }
+
+    /** Returns the paths of the files that have code of a later step. */
+    public List<String> ahead() {
+        return applied.keySet().stream().filter(path -> applied.get(path) > countAt(path, step)).toList();
     }
 
     /** Returns false if the step was worked out from the code. */

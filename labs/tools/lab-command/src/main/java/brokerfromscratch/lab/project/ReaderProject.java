@@ -21,6 +21,7 @@ public final class ReaderProject {
     private final OurCode ours;
     private final Map<String, String> files;
     private final ProjectRecord record;
+    private final boolean isBound;
     private final Map<String, SyntaxRepair> repairs = new TreeMap<>();      // of the files with a syntax error, by path
     private final Map<String, Part> parts;                                  // by path
     private final Position position;
@@ -31,6 +32,12 @@ public final class ReaderProject {
 
     /** @param files the Java files' texts, by their path below {@code src/main/java} */
     public ReaderProject(OurCode ours, Map<String, String> files, ProjectRecord record) {
+        this(ours, files, record, false);
+    }
+
+    /** @param isBound true if the project is at its recorded step, whatever its code looks like */
+    public ReaderProject(OurCode ours, Map<String, String> files, ProjectRecord record, boolean isBound) {
+        this.isBound = isBound;
         this.ours = ours;
         this.files = files;
         this.record = record;
@@ -38,12 +45,10 @@ public final class ReaderProject {
         parsed.replaceAll((path, file) -> file.errorLine() == 0 ? file
             : repairs.computeIfAbsent(path, any -> SyntaxRepair.of(file)).rest());
         parts = PartScanner.partsOf(parsed);
-        position = new Position(ours, withoutAnswers(), record.step());
+        position = new Position(ours, withoutAnswers(), record, isBound);
         given = PartScanner.partsIn(position.programFrom(Stop.BEGINNING));
         tasks().forEach(task -> find(task).ifPresent(method -> methods.put(task.id(), method)));
         parts.forEach((path, file) -> findOwn(path, file, given.containsKey(path) ? given.get(path).children() : List.of()));
-        given.keySet().stream().filter(path -> !files.containsKey(path))
-            .forEach(path -> findRenamed(given.get(path).children().get(0)));
     }
 
     private Map<String, String> withoutAnswers() {
@@ -78,14 +83,6 @@ public final class ReaderProject {
         }
     }
 
-    /** A class was renamed if one of the reader's has most of its members. */
-    private void findRenamed(Part missing) {
-        own.stream().filter(each -> each.owner().isEmpty() && !each.part().name().equals(missing.name()))
-            .filter(each -> 2 * Part.pair(missing.children(), each.part().children()).size() > missing.children().size())
-            .findFirst().ifPresent(each -> renamed.put(new Renaming(each.path(), "", each.part().name(), missing.name()),
-                Place.of(each.path(), each.part())));
-    }
-
     /** Returns true for code of another step or release. */
     boolean wasGiven(String path, Part part) {
         return part.statements().stream().allMatch(each -> ours.wasGiven(path, each.key()))
@@ -96,6 +93,10 @@ public final class ReaderProject {
 
     public Position position() {
         return position;
+    }
+
+    public boolean isBound() {
+        return isBound;
     }
 
     public ProjectRecord record() {
@@ -122,7 +123,12 @@ public final class ReaderProject {
         return tasks().stream().anyMatch(this::hasWorkIn) || !LostLines.ofAll(this).isEmpty();
     }
 
-    public boolean isFromEarlierRelease() {
+    /** Returns true if the project may have code from a release that didn't record what it gave. */
+    public boolean isFromBeforeRecords() {
+        return record.release() < ProjectRecord.FIRST_RELEASE;
+    }
+
+    boolean isFromEarlierRelease() {
         return record.release() < ours.changes().latest();
     }
 
@@ -248,7 +254,7 @@ public final class ReaderProject {
         return method(task).map(answer -> OwnMember.neededBy(answer, own)).orElse(List.of());
     }
 
-    /** Returns the members and classes of ours that seem to have another name now, with the renamings that would undo that. */
+    /** Returns the members of ours that seem to have another name now, with the renamings that would undo that. */
     public Map<Renaming, Place> renamed() {
         return renamed;
     }
@@ -259,6 +265,6 @@ public final class ReaderProject {
     }
 
     public ReaderProject with(Map<String, String> otherFiles, ProjectRecord otherRecord) {
-        return new ReaderProject(ours, otherFiles, otherRecord);
+        return new ReaderProject(ours, otherFiles, otherRecord, isBound);
     }
 }

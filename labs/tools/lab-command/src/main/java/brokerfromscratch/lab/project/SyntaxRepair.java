@@ -24,10 +24,6 @@ record SyntaxRepair(ParsedFile rest, int errorLine, List<Statement> dropped) {
 
     static SyntaxRepair of(ParsedFile broken) {
         var text = broken.text();
-        var withBothSides = ParsedFile.of(text.replaceAll("(?m)^(<{7}|={7}|>{7}).*", ""));     // of a conflict in Git
-        if (withBothSides.errorLine() == 0) {
-            return new SyntaxRepair(withBothSides, broken.errorLine(), List.of());
-        }
         var starts = BOUNDARY.matcher(text).results().map(MatchResult::start).toList();
         var candidates = new ArrayList<String>();
         for (int index = 0; index + 1 < starts.size(); index++) {

@@ -8,6 +8,7 @@ import brokerfromscratch.lab.project.ReaderProject;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
  * <p>A task is <i>current</i> if this command hands it to the learner, <i>later</i> if the target step doesn't have it yet, and
  * otherwise <i>earlier</i>.
  */
-record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
+record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace, Optional<Mishap> mishap) {
     /** What happens to the method of a task. */
     enum Fate {
         STAYS,
@@ -29,15 +30,29 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
         LEAVES
     }
 
+    /** Returns what the learner has to sort out first. {@code --ours} makes no difference here. */
+    Optional<Mishap> obstacle() {
+        return request.namesStep() ? mishap.filter(found -> !found.yieldsToNamedStep()) : mishap;
+    }
+
     /** Returns true if the learner's edits of the given code are undone. Otherwise only the new steps' changes are applied. */
     boolean restores() {
         if (request.namesStep() && !isForward()) {
             return true;                            // that is how the learner asks for it
         }
-        if (project().hasOtherDesign()) {
-            return true;                            // there is no given code to add to
+        if (has(Mishap.Kind.OTHER_DESIGN) || has(Mishap.Kind.MISSING_CLASS)) {
+            return true;                            // the code that the new steps build on isn't there
         }
         return request.withOurs() && !isAtTaskPace; // at the other paces, --ours means our whole program
+    }
+
+    private boolean has(Mishap.Kind kind) {
+        return mishap.filter(found -> found.kind() == kind).isPresent();
+    }
+
+    /** A repair must leave a project that compiles. A plain move forward may keep an error that was there before. */
+    boolean mustCompile() {
+        return restores() || request.withOurs();
     }
 
     Fate fateOf(Piece task) {
@@ -160,9 +175,9 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace) {
         return tasks(task -> request.wantsOurAnswers() && !isCurrent(task) && project().hasSyntaxErrorIn(task));
     }
 
-    /** To a merge, the code that an old release gave looks like the learner's edits. */
+    /** To a merge, the code from before release 11 looks like the learner's edits. */
     private boolean replacesOnlyOurOldCode(Move move) {
-        return project().isFromEarlierRelease() && !move.undoesRenamings() && move.lost().isEmpty();
+        return project().isFromBeforeRecords() && !move.undoesRenamings() && move.lost().isEmpty();
     }
 
     /** Returns the command that does the same as a refused one, whatever it costs. */

@@ -18,6 +18,7 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
     /** @param typed a task's id or method, such as {@code 33-original}, {@code originalOf} or {@code Sequences.originalOf} */
     public void run(String typed) throws IOException {
         var task = new TaskNames(lab.pieces().tasks()).find(typed, "--stub needs one of these tasks");
+        new ProjectCheck(context).firstMishap().ifPresent(Mishap::refuse);
         var project = lab.shared().read();
         requireOurs(task, project);
         var record = Passed.of(context).asRecord();

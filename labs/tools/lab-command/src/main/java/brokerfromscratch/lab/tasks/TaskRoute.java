@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.tasks;
 
-import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
@@ -73,6 +72,9 @@ public final class TaskRoute {
         if (isElsewhere) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }
+        if (ProjectRecord.isIntactIn(shared.sources())) {
+            context.progress().noteRecord(record);
+        }
         new CarriedProgress(context).load();
     }
 
@@ -85,6 +87,10 @@ public final class TaskRoute {
 
     public Stop here() {
         return shared.read().position().step();
+    }
+
+    private Optional<Mishap> mishap() {
+        return new ProjectCheck(context).firstMishap();
     }
 
     /** Returns the lab with the learner's next work. */
@@ -131,10 +137,13 @@ public final class TaskRoute {
 
     /** Returns true if {@link #goOn} would bring new code without waiting for a task. */
     public boolean canGoOn() {
+        if (mishap().isPresent()) {
+            return false;
+        }
         if (shared.read().isIncomplete()) {
             return true;
         }
-        return pending().isEmpty() && next().isPresent() && obstacle().isEmpty();
+        return pending().isEmpty() && next().isPresent();
     }
 
     /** Returns the tasks that would get our answers on the way to a later lab. */
@@ -148,7 +157,10 @@ public final class TaskRoute {
     /** Returns the next thing to do. It never leads back to an earlier lab, and is empty once all eight have passed together. */
     public Optional<String> advice() {
         var pending = pending();
-        if (shared.read().isIncomplete()) {
+        var mishap = mishap();
+        if (mishap.isPresent()) {
+            return mishap.map(found -> String.join(" ", found.lines()));
+        } else if (shared.read().isIncomplete()) {
             return Optional.of("Your project lacks some of this step's code. Get it: " + LearnerContext.type("start"));
         } else if (!pending.isEmpty()) {
             var task = pending.get(0);
@@ -230,9 +242,7 @@ public final class TaskRoute {
      * @param withOurs go on in any case, with our answers for the tasks that don't pass
      */
     public void goOn(boolean withOurs) throws IOException {
-        obstacle().ifPresent(reason -> {
-            throw new LabException(reason);
-        });
+        mishap().ifPresent(Mishap::refuse);
         var here = here();
         var typed = LearnerContext.type("start");
         if (withOurs) {
@@ -260,26 +270,9 @@ public final class TaskRoute {
         TaskStartText.sayIfOutdated(context);
     }
 
-    /** Returns why only a command with a number may change this project. */
-    private Optional<String> obstacle() {
-        var first = stopAfter(Stop.BEGINNING).orElseThrow();
-        if (shared.read().hasOtherDesign()) {
-            return Optional.of(("your code has a design of its own, so it stays as it is. To keep working on it: %s%n"
-                + "To save a copy and begin task by task: %s").formatted(LearnerContext.type("--pace design"),
-                    OwnBrokerProject.restoring(first, true)));
-        }
-        if (shared.isEmpty() && shared.pieces().tasks().stream().anyMatch(task -> progress.task(task).green() != null)) {
-            return Optional.of(("your project is empty, but it has had tasks. If you stashed or moved it, bring it back.%n"
-                + "To begin again: %s").formatted(OwnBrokerProject.restoring(first, true)));
-        }
-        return Optional.empty();
-    }
-
     /** Brings the learner to a task, unless they have reached it. */
     public void catchUp(Piece task, boolean withOurs) throws IOException {
-        obstacle().ifPresent(reason -> {
-            throw new LabException(reason);
-        });
+        mishap().ifPresent(Mishap::refuse);
         new CatchUp(context, task).run(withOurs);
     }
 
@@ -287,16 +280,16 @@ public final class TaskRoute {
     public void open(OwnBrokerLab lab, Integer stepOrNull, boolean withOurs) throws IOException {
         var here = here();
         var typed = LearnerContext.type("start", lab.lab());
-        var isLater = here.lab() < numberOf(lab);
-        var canJump = isLater && !shared.read().hasOtherDesign();
-        var hasWorkLeft = !hasPassedLab() || !pending().isEmpty();
-        var isInProgress = here.lab() == numberOf(lab) && hasWorkLeft;
         if (stepOrNull != null) {
             var target = new Stop(numberOf(lab), lab.file().step(stepOrNull).number());
             new TaskStart(context, StartRequest.ofStep(target, withOurs)).run(typed + " " + stepOrNull);
-        } else if (shared.isEmpty() || canJump) {
+            return;
+        }
+        mishap().ifPresent(Mishap::refuse);
+        var hasWorkLeft = !hasPassedLab() || !pending().isEmpty();
+        if (shared.isEmpty() || here.lab() < numberOf(lab)) {
             new TaskStart(context, StartRequest.onward(firstStopOf(lab), withOurs)).run(typed);
-        } else if (isLater || isInProgress) {
+        } else if (here.lab() == numberOf(lab) && hasWorkLeft) {
             progress.started(String.valueOf(here.lab()));
             goOn(withOurs);
         } else {

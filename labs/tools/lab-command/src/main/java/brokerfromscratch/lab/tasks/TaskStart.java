@@ -51,13 +51,14 @@ public final class TaskStart {
         lab = context.course().ownBrokerLab(target.lab());
         passed = Passed.of(context);
         project = passed.project();
-        plan = new StartPlan(request, passed, context.hasPace(Pace.TASKS));
+        plan = new StartPlan(request, passed, context.hasPace(Pace.TASKS), new ProjectCheck(context).firstMishap());
         elsewhere = plan.tasks(task -> project.isSetAside(task) && savedIn(task) == null);
     }
 
     /** @param typed the command, for the advice to repeat it with {@code --ours} */
     public void run(String typed) throws IOException {
         var text = new TaskStartText(context, passed, target, plan::isCurrent);
+        plan.obstacle().ifPresent(Mishap::refuse);
         requireReadable(typed);
         var displaced = elsewhere.stream().filter(task -> plan.fateOf(task) == StartPlan.Fate.GETS_OURS).toList();
         if (!displaced.isEmpty() && !request.withOurs()) {
@@ -73,6 +74,9 @@ public final class TaskStart {
                 replaceFailing(move, analysis);
             }
             bringBackSavedAnswers(move);
+            if (plan.mustCompile() && move.error().isPresent()) {
+                throw new LabException(text.refusalToLeaveError(move.error().get(), request.withOurs() ? null : typed));
+            }
         }
         var record = passed.asRecord().at(target, project.record().release());
         var copy = lab.shared().write(project, move.files(), lab);

@@ -7,6 +7,7 @@ import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.project.Analysis;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.Move;
 import brokerfromscratch.lab.project.Pace;
@@ -46,6 +47,18 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         return String.join(System.lineSeparator(), lines);
     }
 
+    /** @param typedOrNull null if the command already had {@code --ours} */
+    String refusalToLeaveError(Analysis.CompileError error, String typedOrNull) {
+        var lines = new ArrayList<>(List.of("nothing has changed, because your project still wouldn't compile for Java 17:"));
+        lines.add("  %s at: %s".formatted(StarterFiles.simple(error.place().path()), error.place().text()));
+        error.message().lines().forEach(line -> lines.add("    " + line));
+        lines.add("Fix that line, and run this command again.");
+        if (typedOrNull != null) {
+            lines.add("Or give up the code that doesn't compile: " + typedOrNull + " --ours");
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+
     String refusalToDisplace(List<Piece> tasks, String typed) {
         return String.join(System.lineSeparator(), "nothing has changed, because our answers would take the place of yours.",
             setAside(tasks), "To get it back, run this command there, and then push and pull.",
@@ -69,7 +82,8 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         var project = before.project();
         copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
         if (project.position().isRecorded() && !project.position().behind().isEmpty()) {
-            say("These files were from an earlier step, and now have what they lacked: %s", names(project.position().behind()));
+            say("These files were from an earlier step or release, and now have what they lacked: %s",
+                names(project.position().behind()));
         }
         say(hasRestored ? "The given code is restored, up to the end of this step."
             : "Your project has the code up to the end of this step.");
@@ -93,7 +107,8 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         var project = context.course().ownBroker().read();
         if (!project.outdated().isEmpty()) {
             context.terminal().say("%s", Paragraph.indented("", ("This release has changed our code in %s. You can go on with "
-                + "the old code. To restore all given code and keep your answers:").formatted(names(project.outdated()))));
+                + "the old code. Restoring the given code brings the new version. It keeps your answers, but undoes other edits "
+                + "to our methods, such as challenges:").formatted(names(project.outdated()))));
             context.terminal().say("  %s", OwnBrokerProject.restoring(project.position().step(), context.hasPace(Pace.TASKS)));
         }
     }
@@ -142,7 +157,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
             + (text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text);
     }
 
-    private static String names(List<String> paths) {
+    static String names(List<String> paths) {
         return paths.stream().map(StarterFiles::simple).collect(Collectors.joining(", "));
     }
 

@@ -154,16 +154,15 @@ class MoveTest {
     }
 
     @Test
-    @DisplayName("gives a renamed class its name back, instead of adding a twin that nothing calls")
+    @DisplayName("knows a renamed class from a missing one")
     void renamedClass() {
         begin(32, 1);
         files.replaceAll((path, text) -> text.replaceAll("\\bVersions\\b", "Offered"));
         files.put("ownbroker/Offered.java", files.remove("ownbroker/Versions.java"));
+        files.remove(PARTITION);
 
-        var move = move(new Stop(32, 2), false, false);
-
-        assertThat(move.overlaps().get(0).text()).contains("class Offered");
-        assertThat(move.files()).containsOnlyKeys(OURS.programAfter(32, 2).keySet());
+        assertThat(MisplacedClass.allIn(project(here))).map(each -> each.foundAt().map(Place::path).orElse("gone"))
+            .containsExactly("gone", "ownbroker/Offered.java");
     }
 
     @Test
@@ -175,18 +174,6 @@ class MoveTest {
         forward(new Stop(32, 2), List.of());
 
         assertThat(files).isEqualTo(OURS.programAfter(32, 2));
-    }
-
-    @Test
-    @DisplayName("keeps its answers if Git has left the marks of a conflict among the imports")
-    void conflict() {
-        answerValidate("return Errors.NONE; // mine");
-        edit(TOPICS, "import java.util.Set;", "<<<<<<< HEAD\nimport java.util.Set;\n=======\n>>>>>>> theirs");
-
-        var move = move(new Stop(32, 1), false, true);
-
-        assertThat(move.error()).isEmpty();
-        assertThat(move.files().get(TOPICS)).contains("// mine");
     }
 
     @Test
