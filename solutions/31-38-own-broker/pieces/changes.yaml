@@ -24,3 +24,6 @@
 11:
   33: [fetch-waits, is-full]
   35: [expire]
+
+12:
+  32: [find-offset]

@@ -41,6 +41,8 @@ record ReadRequests(Topics topics, State state) {
                 return result.setOffset(partition.endOffset());
             } else if (asked.timestamp() == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
                 return result.setOffset(0);
+            } else if (asked.timestamp() < 0) {
+                throw Errors.UNSUPPORTED_VERSION.exception();
             }
             partition.firstSince(asked.timestamp()).ifPresent(
                 found -> result.setOffset(found.offset()).setTimestamp(found.timestamp()));
