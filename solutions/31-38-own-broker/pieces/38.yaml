@@ -119,3 +119,31 @@
   - name: dissolve-on-follower
     file: GroupRequests.java
     from: "if (!cluster.isLeader())"
+
+  - name: written-alone
+    file: Journal.java
+    from: "void refuseIfWrittenAlone("
+
+  - name: journal-knows-cluster
+    file: Journal.java
+    from: "Journal(Path folder"
+    lines: 1
+    replaces: |
+      Journal(Path folder) throws IOException {
+
+  - name: refuse-before-cutting
+    file: Journal.java
+    from: "if (isInCluster)"
+
+  - name: journal-alone
+    file: SingleNode.java
+    from: "new Journal("
+    replaces: |
+      this.journal = new Journal(settings.logDir());
+
+  - name: journal-in-cluster
+    file: Raft.java
+    from: "new Journal("
+    to: "this.replication ="
+    replaces: |
+      this.replication = new Replication(new Journal(settings.logDir()), state, nodeIds.size());

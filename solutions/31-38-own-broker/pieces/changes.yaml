@@ -27,3 +27,4 @@
 
 12:
   32: [find-offset]
+  38: [written-alone, journal-knows-cluster, refuse-before-cutting, journal-alone, journal-in-cluster]

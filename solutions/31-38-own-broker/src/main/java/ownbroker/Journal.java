@@ -3,6 +3,7 @@ package ownbroker;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,13 +30,16 @@ final class Journal {
     private final List<Place> places = new ArrayList<>();
     private final RandomAccessFile file;
 
-    Journal(Path folder) throws IOException {
+    Journal(Path folder, boolean isInCluster) throws IOException {
         file = new RandomAccessFile(folder.resolve("journal").toFile(), "rw");
         if (file.getChannel().tryLock(Long.MAX_VALUE - 1, 1, false) == null) {
             throw new IOException("another broker uses " + folder);
         }
         Utils.flushDir(folder);
         findEntries();
+        if (isInCluster) {
+            refuseIfWrittenAlone(folder);
+        }
         if (file.length() > end()) {
             System.err.println("Cutting off " + (file.length() - end())
                 + " bytes after the last complete entry.");
@@ -118,5 +122,17 @@ final class Journal {
     void truncate(int index) {
         places.subList(index, size()).clear();
         Disk.runOrStop(() -> file.setLength(end()));
+    }
+
+    /** All single brokers write term 0, so Raft would take their different entries for the same. */
+    private void refuseIfWrittenAlone(Path folder) throws IOException {
+        var wasWrittenAlone = size() > 0 && termAt(size() - 1) == 0;
+        var permission = folder.resolve("copied-" + size());
+        if (wasWrittenAlone && !Files.exists(permission)) {
+            throw new IOException("a single broker wrote the end of the journal in " + folder
+                + ".\nIt still opens alone. A new node of a cluster needs an empty folder."
+                + "\nTo start a cluster with only this data, stop all nodes, create the empty file "
+                + permission + ", and replace each other node's folder with a copy of this one.");
+        }
     }
 }

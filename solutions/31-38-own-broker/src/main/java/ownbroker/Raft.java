@@ -31,7 +31,8 @@ final class Raft implements Cluster {
         this.self = settings.self();
         this.state = state;
         this.nodeIds = List.copyOf(settings.voters().keySet());
-        this.replication = new Replication(new Journal(settings.logDir()), state, nodeIds.size());
+        var journal = new Journal(settings.logDir(), true);
+        this.replication = new Replication(journal, state, nodeIds.size());
         this.election = new Election(settings);
         knownNodes.put(self.id(), self);
     }

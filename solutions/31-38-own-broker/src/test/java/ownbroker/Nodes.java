@@ -54,6 +54,15 @@ final class Nodes implements AutoCloseable {
     }
 
     Nodes start(List<Integer> some) throws IOException {
+        launch(some);
+        for (int id : some) {
+            await().atMost(TIMEOUT).until(() -> output(id), printed -> printed.contains("ready: "));
+        }
+        return this;
+    }
+
+    /** Starts these nodes without waiting for them. */
+    void launch(List<Integer> some) throws IOException {
         var voters = ids.stream().map(id -> id + "@node-" + id + ":" + voterPort(id)).collect(Collectors.joining(","));
         publishNames(some);
         for (int id : some) {
@@ -64,10 +73,6 @@ final class Nodes implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), "ownbroker.Main", "node.properties")
                 .directory(home(id).toFile()).redirectErrorStream(true).redirectOutput(home(id).resolve("out").toFile()).start());
         }
-        for (int id : some) {
-            await().atMost(TIMEOUT).until(() -> output(id), printed -> printed.contains("ready: "));
-        }
-        return this;
     }
 
     /** Makes the host names of these nodes known. The nodes look names up in a file, and ask no DNS server. */

@@ -65,7 +65,7 @@ class ReplicationTest {
 
     /** A journal stays open until its process ends, so JUnit could not delete its folder on Windows. */
     private static Journal journalOf(String terms) throws IOException {
-        var journal = new Journal(Files.createTempDirectory(Path.of("target"), "journal"));
+        var journal = new Journal(Files.createTempDirectory(Path.of("target"), "journal"), true);
         terms.chars().forEach(term -> journal.append(new Entry(term - '0', new byte[0])));
         return journal;
     }

@@ -165,7 +165,7 @@ final class JournalSituations extends Situations {
         tell("A journal has %d bytes, and its second entry is damaged.", LONGEST_FILE_BYTES);
         tell("The broker starts.");
         var folder = test.newFolder();
-        var journal = Yours.create("Journal", folder);
+        var journal = Scenario.openJournal(folder);
         Scenario.close(journal);
         var first = withHeader(ByteBuffer.allocate(HEADER_BYTES + 1), 0).array();
         var path = Files.write(folder.resolve("journal"), Arrays.copyOf(first, first.length + HEADER_BYTES));
@@ -185,7 +185,7 @@ final class JournalSituations extends Situations {
 
     private Yours start(int expected) {
         tell("The broker starts.");
-        var journal = test.closedLater(Yours.create("Journal", data));
+        var journal = test.closedLater(Scenario.openJournal(data));
         expectEntries(expected, journal);
         return journal;
     }

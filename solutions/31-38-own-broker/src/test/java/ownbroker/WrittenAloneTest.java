@@ -1,0 +1,90 @@
+package ownbroker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A journal is written as the terms of its entries, so "110" is from a node that has left its cluster and written alone. */
+@DisplayName("A cluster's node")
+class WrittenAloneTest {
+    private static final Path RELEASED = Path.of("src/test/resources/release-11-alone/journal");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "000", "110", "0010"})
+    @DisplayName("refuses a journal that a single broker wrote last, and doesn't even cut off its torn end")
+    void refuses(String terms) throws IOException {
+        var folder = folderWith(terms);
+        var file = Files.writeString(folder.resolve("journal"), "torn", StandardOpenOption.APPEND);
+        var before = Files.readAllBytes(file);
+
+        assertThatThrownBy(() -> new Journal(folder, true)).hasMessageContaining("copied-" + terms.length());
+
+        assertThat(file).hasBinaryContent(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "112", "001"})
+    @DisplayName("opens a cluster's journal, even if a power loss has left zeros at its end")
+    void opens(String terms) throws IOException {
+        var folder = folderWith(terms);
+        Files.write(folder.resolve("journal"), new byte[24], StandardOpenOption.APPEND);
+
+        assertThat(new Journal(folder, true).size()).isEqualTo(terms.length());
+    }
+
+    @Test
+    @DisplayName("refuses a copy to which a single broker has added an entry")
+    void outdatedPermission() throws IOException {
+        var folder = folderWith("000");
+        Files.createFile(folder.resolve("copied-2"));
+
+        assertThatThrownBy(() -> new Journal(folder, true)).hasMessageContaining("copied-3");
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("serves a single broker's records from release 11 after the steps that its refusal names")
+    void migrates(@TempDir Path folder) throws Exception {
+        try (var nodes = new Nodes(folder, 3)) {
+            Files.copy(RELEASED, nodes.home(1).resolve("journal"));
+            nodes.launch(List.of(1));
+            await().atMost(Nodes.TIMEOUT).until(() -> !nodes.process(1).isAlive());
+            assertThat(nodes.output(1)).contains("The broker cannot start", "copied-2");
+
+            Files.createFile(nodes.home(1).resolve("copied-2"));
+            for (var name : List.of("journal", "copied-2")) {
+                Files.copy(nodes.home(1).resolve(name), nodes.home(2).resolve(name));
+                Files.copy(nodes.home(1).resolve(name), nodes.home(3).resolve(name));
+            }
+
+            try (var producer = nodes.start().producer()) {
+                producer.send(new ProducerRecord<>("readings", "-18.0")).get();
+            }
+            assertThat(nodes.readings()).isEqualTo(Map.of(0L, "-18.5", 1L, "-18.0"));
+        }
+    }
+
+    /** A journal keeps its file open and locked. So this returns a copy, and JUnit couldn't delete the folders on Windows. */
+    private static Path folderWith(String terms) throws IOException {
+        var original = Files.createTempDirectory(Path.of("target"), "journal");
+        var journal = new Journal(original, false);
+        terms.chars().forEach(term -> journal.append(new Entry(term - '0', new byte[1])));
+        var copy = Files.createDirectory(original.resolve("copy"));
+        Files.write(copy.resolve("journal"), Files.readAllBytes(original.resolve("journal")));
+        return copy;
+    }
+}
