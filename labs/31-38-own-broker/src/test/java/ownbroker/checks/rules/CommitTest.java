@@ -63,8 +63,26 @@ class CommitTest extends Scenario {
 
     @Test
     @Order(4)
-    @DisplayName("the half of a change that clients have seen survives, too")
+    @DisplayName("the half of a change that clients have seen survives a power loss")
     void halfChange() throws IOException {
+        expectHalfChangeAfter("the power fails", forced);
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("that half survives a kill, too")
+    void halfChangeAndKill() throws IOException {
+        expectHalfChangeAfter("the broker is killed", data);
+    }
+
+    @Test
+    @Order(6)
+    @DisplayName("every kind of change is made once and is safe, in generated situations")
+    void generated() throws IOException {
+        new CommitSituations(this).commitEntry();
+    }
+
+    private void expectHalfChangeAfter(String crash, Path survivingData) throws IOException {
         create("alarms");
         var byName = new FailsForOneTopic();
         node.part("state").get("topics").write("byName", byName);
@@ -72,21 +90,14 @@ class CommitTest extends Scenario {
         try {
             node.call("commit", Yours.callStatic("Request", "parse", (Object) request("readings", "doors")));
         } catch (AssertionError expected) {
-            tell("The client gets an error. Later, the power fails.");
+            tell("The client gets an error. Later, %s.", crash);
         }
         expect("the number of times it was applied", 1, byName.attempts,
             "Nothing undoes the half that has worked, so each attempt repeats it. For a Produce, that can store records twice.");
-        var again = restartIn(forced);
+        var again = restartIn(survivingData);
         require(topicsOf(again).contains("readings"), "the topics after the restart: " + topicsOf(again),
             "The request failed, but it had already changed the state. The replay must repeat that.");
         expect("the number of entries", 2, again.part("journal").call("size"), "The replay carries out every entry.");
-    }
-
-    @Test
-    @Order(5)
-    @DisplayName("every kind of change is made once and is safe, in generated situations")
-    void generated() throws IOException {
-        new CommitSituations(this).commitEntry();
     }
 
     private Object create(String topic) {

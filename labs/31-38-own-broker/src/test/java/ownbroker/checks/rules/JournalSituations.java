@@ -159,28 +159,38 @@ final class JournalSituations extends Situations {
         Scenario.close(start(1));
     }
 
-    /** The file only claims its length. An answer that reads it in one piece may refuse to start, because that loses nothing. */
+    /** An answer that reads the file in one piece may refuse to start, because no array is that long and nothing is lost. */
     private void longestFile() throws IOException {
         test.startOver();
         tell("A journal has %d bytes, and its second entry is damaged.", LONGEST_FILE_BYTES);
         tell("The broker starts.");
-        var folder = test.newFolder();
-        var journal = Scenario.openJournal(folder);
-        Scenario.close(journal);
         var first = withHeader(ByteBuffer.allocate(HEADER_BYTES + 1), 0).array();
-        var path = Files.write(folder.resolve("journal"), Arrays.copyOf(first, first.length + HEADER_BYTES));
-        try (var file = new RandomAccessFile(path.toFile(), "rw") {
-            @Override
-            public long length() {
-                return LONGEST_FILE_BYTES;
-            }
-        }) {
-            journal.write("file", file);
-            journal.call("findEntries");
+        var path = Files.write(test.newFolder().resolve("journal"), Arrays.copyOf(first, first.length + HEADER_BYTES));
+        Yours journal;
+        try (var file = new PaddedFile(path, LONGEST_FILE_BYTES)) {
+            journal = findEntriesIn(file);
         } catch (AssertionError refusal) {
+            if (readsInParts(path)) {
+                throw refusal;
+            }
             return;
         }
         expectEntries(1, journal);
+    }
+
+    private boolean readsInParts(Path path) throws IOException {
+        try (var file = new PaddedFile(path, Files.size(path))) {
+            findEntriesIn(file);
+            return file.wasReadInParts();
+        }
+    }
+
+    private Yours findEntriesIn(PaddedFile file) throws IOException {
+        var journal = Scenario.openJournal(test.newFolder());
+        Scenario.close(journal);
+        journal.write("file", file);
+        journal.call("findEntries");
+        return journal;
     }
 
     private Yours start(int expected) {
