@@ -41,6 +41,10 @@ final class Dice {
         return progress > 1.0 / 3 && oneIn(chances);
     }
 
+    boolean isInLastThird() {
+        return progress > 2.0 / 3;
+    }
+
     int oneOf(int... values) {
         return values[random.nextInt(values.length)];
     }

@@ -148,7 +148,8 @@ abstract class GroupPlay extends Situations {
             expectNewGeneration();
             expectEntered(true, hasEntered);
         } else {
-            expect("the generation", generation, realGeneration(), missing.get(0) + " may still be reading under the old plan.");
+            expect("the generation", generation, realGeneration(),
+                missing.get(0) + " hasn't joined again, and so wouldn't learn of a new generation.");
             expect("the phase", Phase.JOINING, realPhase(), "Only this phase tells " + missing.get(0) + " to join again.");
             expectEntered(phase != Phase.JOINING, hasEntered);
             if (phase != Phase.JOINING) {

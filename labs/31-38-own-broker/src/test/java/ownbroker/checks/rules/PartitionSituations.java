@@ -109,6 +109,7 @@ final class PartitionSituations extends Situations {
     }
 
     private void read(long offset) {
+        tell("A consumer asks for offset %d.", offset);
         var found = new ArrayList<Range>();
         var error = Scenario.errorOf(() -> {
             var batches = (Iterable<?>) partition.call("batchesFrom", offset);
@@ -123,7 +124,6 @@ final class PartitionSituations extends Situations {
                 isValid ? "A consumer needs all records from its offset on, in order, but no batch that it has finished."
                     : "No consumer of this partition can be at that offset.");
         }
-        tell("A consumer reads from offset %d.", offset);
         expect("the number of stored batches", ranges.size(), stored().size(), "Other consumers need these batches, too.");
     }
 

@@ -17,6 +17,7 @@ final class SequenceSituations extends Situations {
     private final boolean testsOrder;
     private Yours sequences;
     private long endOffset;
+    private boolean mayWrap;
 
     private record Stored(int first, int count, RecordBatch batch) {}
 
@@ -42,11 +43,12 @@ final class SequenceSituations extends Situations {
     }
 
     void play() throws IOException {
-        generate(300, () -> {
+        generate(600, () -> {
             sequences = Yours.create("Sequences");
             endOffset = dice.oneOf(0, 0, 100);
+            mayWrap = dice.isInLastThird();
             var senders = new ArrayList<Sender>();
-            var ids = dice.laterOneIn(2) ? dice.shuffled(List.of(0L, 7L, (1L << 32) + 7, Long.MAX_VALUE - 9))
+            var ids = dice.isInLastThird() && dice.oneIn(2) ? dice.shuffled(List.of(0L, 7L, (1L << 32) + 7, Long.MAX_VALUE - 9))
                 : List.of(7L, 8L, 9L);
             ids.subList(0, dice.size(1, 3)).forEach(id -> senders.add(new Sender(new Producer(id, (short) 0))));
             for (int left = dice.size(2, 24); left > 0; left--) {
@@ -68,7 +70,7 @@ final class SequenceSituations extends Situations {
         } else if (dice.laterOneIn(25)) {
             tell("A faulty client has an id, but doesn't number its next batch.");
             arrive(sender, RecordBatch.NO_SEQUENCE, count);
-        } else if (sender.stored.isEmpty() && dice.laterOneIn(4)) {
+        } else if (mayWrap && sender.stored.isEmpty() && dice.oneIn(4)) {
             // One huge batch stands for a producer's first two billion records.
             arrive(sender, 0, Integer.MAX_VALUE - dice.between(0, 6));
         } else if (dice.oneIn(2)) {
@@ -83,8 +85,9 @@ final class SequenceSituations extends Situations {
         }
     }
 
-    private static int wrapped(int sequence) {
-        return sequence & Integer.MAX_VALUE;
+    /** The number before 0 is 2147483647. It comes last, so that a story shows it only if small numbers have passed. */
+    private int wrapped(int sequence) {
+        return mayWrap ? sequence & Integer.MAX_VALUE : Math.max(0, sequence);
     }
 
     /** Does what {@code Partition.append} does, but calls only the task that is being tested. */
