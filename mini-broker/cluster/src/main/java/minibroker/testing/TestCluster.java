@@ -49,7 +49,10 @@ public interface TestCluster extends AutoCloseable {
         return settings;
     }
 
-    /** Returns {@link #clientSettings()} for Kafka Streams, with a state folder that begins and ends with this cluster. */
+    /**
+     * Returns {@link #clientSettings()} for Kafka Streams, with a state folder that begins and ends with this cluster.
+     * To wait for an aggregation or for offsets, add a short {@code commit.interval.ms}; the default is as long as our waits.
+     */
     Map<String, Object> streamsSettings(String applicationId);
 
     /** Returns the settings for an admin client. If there are logins, it is the user {@code admin}, who may do everything. */

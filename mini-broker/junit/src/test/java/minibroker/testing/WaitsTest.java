@@ -2,6 +2,7 @@ package minibroker.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +70,23 @@ class WaitsTest {
             assertThatThrownBy(() -> own.awaitNoLag("books", Duration.ZERO)).hasMessageContaining("payments-0");
             assertThat(own.awaitRecords("payments", 1)).containsExactly("later");
             assertThatThrownBy(() -> own.awaitNoLag("books", Duration.ZERO)).hasMessageContaining("lag of 1 record: \"later\"");
+        }
+    }
+
+    @Test
+    @DisplayName("names the commit interval if it fails while Kafka Streams runs")
+    void streams() {
+        var brief = Duration.ofMillis(1);
+        assertThatThrownBy(() -> cluster.awaitRecords("totals", 1, brief)).hasMessageNotContaining("Streams");
+        try (var thread = Orders.consumer(cluster, Map.of("group.id", "counter", "client.id", "a-StreamThread-1-consumer"))) {
+            thread.subscribe(List.of("classic"));
+            await().pollInSameThread().atMost(TestCluster.TIMEOUT).until(() -> {
+                thread.poll(Duration.ofMillis(50));
+                return !thread.assignment().isEmpty();
+            });
+
+            assertThatThrownBy(() -> cluster.awaitRecords("totals", 1, brief))
+                .hasMessageContainingAll("counter", "commit.interval.ms");
         }
     }
 

@@ -123,6 +123,13 @@ public final class Groups {
         return new Group(described.groupState(), described.members().size(), topics, unfinished, true);
     }
 
+    /** Returns true if a thread of Kafka Streams is a member of this group, which shows in its client id. */
+    public boolean isStreamsApplication(String group) throws IOException {
+        var response = brokers.ask(find(group), DESCRIBE_VERSION, new DescribeGroupsRequestData().setGroups(List.of(group)));
+        return ((DescribeGroupsResponseData) response.data()).groups().get(0).members().stream()
+            .anyMatch(member -> member.clientId().contains("-StreamThread-"));
+    }
+
     public Set<String> names() throws IOException {
         var names = new TreeSet<String>();
         for (var id : brokers.working()) {
