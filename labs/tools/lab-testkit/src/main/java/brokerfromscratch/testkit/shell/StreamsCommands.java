@@ -4,11 +4,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -60,44 +57,24 @@ public final class StreamsCommands {
         var all = new HashMap<>(CHANGED_DEFAULTS);
         all.putAll(FaultCommands.linked().streamsSettings(name));
         all.put("state.dir", all.get("state.dir") + "-" + name);            // two instances cannot share one
+        var topics = new TopologyTopics(topology.describe());
+        if (topics.hasPatterns()) {
+            all.put("metadata.max.age.ms", StreamsInstance.LONGEST_INTERVAL_AWAITED_MS);       // to notice new topics
+        }
         all.putAll(Settings.ofStreams(settings));
         if (background.instances.stream().anyMatch(other -> other.applicationId().equals(all.get("application.id")))) {
             Needs.STREAMS_WITH_SECOND_INSTANCE.check();
         }
         Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings"
             + (OwnBroker.isInUse() ? "" : "; see help(\"defaults\")"));
-        createTopics(topology);
+        topics.createMissing();
+        topics.explainUnnamed();
         var instance = background.own(new StreamsInstance(topology, new StreamsConfig(all), background.events),
             StreamsInstance::close);
         instance.streams().start();
         background.instances.add(instance);
         background.report();
         return instance.streams();
-    }
-
-    /**
-     * Kafka Streams fails if an input is missing, and waits for a missing output, which only the large broker creates when asked.
-     * It creates the topics between its own parts itself.
-     */
-    private static void createTopics(Topology topology) {
-        var inputs = nodes(topology, TopologyDescription.Source.class).map(TopologyDescription.Source::topicSet)
-            .filter(Objects::nonNull).flatMap(Set::stream).toList();
-        var outputs = nodes(topology, TopologyDescription.Sink.class).map(TopologyDescription.Sink::topic)
-            .filter(Objects::nonNull).toList();
-        var needed = new TreeSet<>(inputs);
-        needed.removeAll(outputs);
-        if (OwnBroker.isInUse()) {
-            outputs.stream().filter(topic -> !inputs.contains(topic)).forEach(needed::add);
-        }
-        needed.removeAll(ClusterView.topics());
-        needed.forEach(topic -> TopicCommands.define(topic, OptionalInt.empty(), Map.of()));
-    }
-
-    private static <N> Stream<N> nodes(Topology topology, Class<N> kind) {
-        var description = topology.describe();
-        return Stream.concat(description.subtopologies().stream().flatMap(part -> part.nodes().stream()),
-            description.globalStores().stream().flatMap(global -> Stream.of(global.source(), global.processor())))
-            .filter(kind::isInstance).map(kind::cast);
     }
 
     /** Prints the contents of each store of an instance that {@code streams(...)} has returned. */
@@ -109,8 +86,7 @@ public final class StreamsCommands {
         var instance = ShellCommands.background().instances.stream().filter(each -> each.streams() == app).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("streams(...) has not started this instance on this cluster"));
         ShellCommands.background().report();
-        var names = nodes(instance.topology(), TopologyDescription.Processor.class).flatMap(node -> node.stores().stream())
-            .distinct().sorted().toList();
+        var names = storeNames(instance.topology().describe());
         if (app.state() != KafkaStreams.State.RUNNING) {
             Screen.say("the stores cannot be read, because this instance is in the state %s", app.state());
         } else if (names.isEmpty()) {
@@ -119,6 +95,13 @@ public final class StreamsCommands {
             names.forEach(name -> print(app, name));
             explainMissingPartitions(instance);
         }
+    }
+
+    private static List<String> storeNames(TopologyDescription description) {
+        var ofTasks = description.subtopologies().stream().flatMap(part -> part.nodes().stream())
+            .filter(TopologyDescription.Processor.class::isInstance).map(TopologyDescription.Processor.class::cast);
+        return Stream.concat(ofTasks, description.globalStores().stream().map(TopologyDescription.GlobalStore::processor))
+            .flatMap(processor -> processor.stores().stream()).distinct().sorted().toList();
     }
 
     private static void explainMissingPartitions(StreamsInstance instance) {

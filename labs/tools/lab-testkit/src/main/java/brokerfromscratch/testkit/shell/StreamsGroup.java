@@ -3,9 +3,11 @@ package brokerfromscratch.testkit.shell;
 import brokerfromscratch.testkit.Clients;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * The instances of one application. One that has ended does not leave its group, so until its session times out, the others
@@ -20,6 +22,15 @@ record StreamsGroup(String applicationId, List<StreamsInstance> instances, Event
                 Wait.upTo(Wait.LIMIT, () -> missing(admin));
             }
         }
+        Wait.upTo(Wait.LIMIT, () -> undiscoveredTopic().map(topic -> applicationId + " to notice the topic " + topic));
+    }
+
+    private Optional<String> undiscoveredTopic() {
+        var running = instances.stream().filter(instance -> !instance.hasEnded()).toList();
+        var read = running.stream().flatMap(instance -> instance.partitionsOfThreads().stream()).flatMap(Set::stream)
+            .map(TopicPartition::topic).toList();
+        return running.stream().flatMap(instance -> instance.topicsToDiscover().stream()).filter(topic -> !read.contains(topic))
+            .findFirst();
     }
 
     private Optional<String> missing(Admin admin) throws ExecutionException, InterruptedException {

@@ -20,25 +20,31 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 
 /** A running topology. It reports its failures, and the records that Kafka Streams drops without an exception. */
 final class StreamsInstance {
-    /** Progress shows only in commits. With a longer interval, you want to see what happens before them. */
-    private static final long LONGEST_COMMIT_AWAITED_MS = 1_000;
+    /** Commands wait for commits and new metadata. With a longer interval, you want to see what happens before them. */
+    static final long LONGEST_INTERVAL_AWAITED_MS = 1_000;
     private static final int OFFSET_FETCH_VERSION = 5;
 
     private final Topology topology;
+    private final TopologyTopics topics;
+    private final GlobalTableProgress globalTables = new GlobalTableProgress();
     private final KafkaStreams streams;
     private final String applicationId;
     private final long commitIntervalMs;
+    private final long metadataMaxAgeMs;
     private final Events events;
     private long reportedDrops;
     private boolean isRareCommitExplained;
 
     StreamsInstance(Topology topology, StreamsConfig config, Events events) {
         this.topology = topology;
+        this.topics = new TopologyTopics(topology.describe());
         this.applicationId = config.getString("application.id");
         this.commitIntervalMs = config.getLong("commit.interval.ms");
+        this.metadataMaxAgeMs = config.getLong("metadata.max.age.ms");
         this.events = events;
         try {
-            streams = new KafkaStreams(topology, config);
+            var hasOwnClients = config.originals().containsKey(StreamsConfig.DEFAULT_CLIENT_SUPPLIER_CONFIG);
+            streams = new KafkaStreams(topology, config, hasOwnClients ? config.getKafkaClientSupplier() : globalTables);
         } catch (NoClassDefFoundError e) {
             if (String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("rocksdb")) {
                 throw new IllegalArgumentException("RocksDB is not downloaded; use Stores.inMemoryKeyValueStore and the like");
@@ -73,13 +79,18 @@ final class StreamsInstance {
             .map(tasks -> tasks.stream().flatMap(task -> task.topicPartitions().stream()).collect(Collectors.toSet())).toList();
     }
 
+    /** Returns the topics that match its patterns, if it notices new ones soon enough to wait for that. */
+    List<String> topicsToDiscover() {
+        return metadataMaxAgeMs > LONGEST_INTERVAL_AWAITED_MS ? List.of() : topics.matchingPatterns();
+    }
+
     /** Waits until the instance has processed all its input, or has ended. */
     void awaitIdle() {
         Wait.upTo(Wait.LIMIT, this::missing);
         if (streams.state() != KafkaStreams.State.RUNNING) {
             return;
         }
-        if (commitIntervalMs > LONGEST_COMMIT_AWAITED_MS && !isRareCommitExplained) {
+        if (commitIntervalMs > LONGEST_INTERVAL_AWAITED_MS && !isRareCommitExplained) {
             isRareCommitExplained = true;
             Screen.say(applicationId + " commits rarely, so commands do not wait for it; watch(seconds) lets time pass");
         }
@@ -95,13 +106,15 @@ final class StreamsInstance {
     private Optional<String> missing() throws IOException {
         return switch (streams.state()) {
             case CREATED, REBALANCING -> Optional.of(applicationId + " to get its tasks, and restore their stores");
-            case RUNNING -> Wait.unless(commitIntervalMs > LONGEST_COMMIT_AWAITED_MS || hasNoLag(),
-                applicationId + " to process its input");
+            case RUNNING -> Wait.unless(areTasksIdle() && globalTables.hasNoLag(), applicationId + " to process its input");
             case PENDING_SHUTDOWN, NOT_RUNNING, PENDING_ERROR, ERROR -> Optional.empty();
         };
     }
 
-    private boolean hasNoLag() throws IOException {
+    private boolean areTasksIdle() throws IOException {
+        if (commitIntervalMs > LONGEST_INTERVAL_AWAITED_MS || !topics.hasInputForTasks()) {
+            return true;
+        }
         if (OwnBroker.isInUse()) {
             return hasCommittedAllInput();
         }

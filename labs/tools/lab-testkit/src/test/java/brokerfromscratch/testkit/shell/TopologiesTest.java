@@ -1,0 +1,83 @@
+package brokerfromscratch.testkit.shell;
+
+import static brokerfromscratch.testkit.shell.ShellCommands.cluster;
+import static brokerfromscratch.testkit.shell.ShellCommands.produce;
+import static brokerfromscratch.testkit.shell.ShellCommands.topic;
+import static brokerfromscratch.testkit.shell.StreamsCommands.stores;
+import static brokerfromscratch.testkit.shell.StreamsCommands.streams;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("long")
+@DisplayName("streams(...) runs a topology")
+class TopologiesTest {
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final StreamsBuilder builder = new StreamsBuilder();
+
+    @BeforeEach
+    void start() {
+        ShellCommands.printTo(new PrintStream(said, true, StandardCharsets.UTF_8));
+        cluster(1, "group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=1");
+    }
+
+    @AfterEach
+    void close() {
+        ShellCommands.close();
+        ShellCommands.printTo(System.out);
+    }
+
+    @Test
+    @DisplayName("that has only a global table")
+    void globalTable() throws Exception {
+        builder.globalTable("ports", Materialized.as("names"));
+
+        var app = streams(builder);
+        produce("ports", "HAM", "Hamburg");
+        stores(app);
+
+        assertThat(text()).contains("HAM = Hamburg").doesNotContain("stopped waiting");
+    }
+
+    @Test
+    @DisplayName("that reads its own output, and joins it with a topic of two partitions")
+    void ownOutput() throws Exception {
+        topic("ports", 2);
+        builder.stream("raw").repartition().to("arrivals");
+        builder.stream("arrivals").leftJoin(builder.table("ports"), (ship, port) -> ship + " in " + port)
+            .toTable(Materialized.as("latest"));
+
+        var app = streams(builder);
+        produce("ports", "HAM", "Hamburg");
+        produce("raw", "HAM", "Aurora");
+        stores(app);
+
+        assertThat(text()).contains("topic arrivals has 2 partitions", "HAM = Aurora in Hamburg").doesNotContain("repartition");
+    }
+
+    @Test
+    @DisplayName("whose pattern matches a topic that is created later")
+    void pattern() throws Exception {
+        builder.stream(Pattern.compile("ship-.*")).groupByKey().count(Materialized.as("counts"));
+
+        var app = streams(builder);
+        produce("ship-1", "c7", "-18");
+        stores(app);
+
+        assertThat(text()).contains("no topic matches ship-.* yet", "c7 = 1").doesNotContain("stopped waiting");
+    }
+
+    private String text() {
+        return said.toString(StandardCharsets.UTF_8);
+    }
+}
