@@ -71,12 +71,16 @@ public final class Course {
 
     /** Returns the first step that we recommend to a newcomer. The README and the book use the same words. */
     public static String firstStep() {
-        return howToBegin("--tasks");
+        return howToBegin("--tasks", OwnBrokerLab.IDE_FOLDER);
     }
 
     /** @param what a lab, or another argument of {@code lab start} */
     public static String howToBegin(String what) {
-        return "run %s start %s, and open the labs folder in your IDE".formatted(OperatingSystem.labCommand(), what);
+        return howToBegin(what, what.matches("3[1-8]") ? OwnBrokerLab.IDE_FOLDER : "the labs folder");
+    }
+
+    private static String howToBegin(String what, String folder) {
+        return "run %s start %s, and open %s in your IDE".formatted(OperatingSystem.labCommand(), what, folder);
     }
 
     /** Returns the route to recommend, as long as the learner is undecided. */

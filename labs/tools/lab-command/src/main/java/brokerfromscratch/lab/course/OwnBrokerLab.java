@@ -35,6 +35,9 @@ import javax.tools.ToolProvider;
  * one project, which has only the learner's code.
  */
 public final class OwnBrokerLab extends CourseLab {
+    /** The small broker's reader opens only this project. */
+    public static final String IDE_FOLDER = "labs/" + OwnBrokerProject.FOLDER;
+
     private final OwnBrokerProject shared;
     private GuidedWay guidedWay;                    // null until it is needed
 

@@ -164,7 +164,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     private void sayHowToGoOn(List<Piece> tasks, String quickTests) {
         if (tasks.contains(before.project().tasks().get(0))) {
-            say("  IDE     open the labs folder as your project, not the one above it");
+            say("  IDE     open %s as your project, not the one above it", OwnBrokerLab.IDE_FOLDER);
         }
         if (!tasks.isEmpty()) {
             say("  test    %s, or %s whenever you save", quickTests, LearnerContext.type("watch"));

@@ -38,7 +38,7 @@ class DemoReportTest {
     void advice() {
         var lines = report(List.of());
 
-        assertThat(lines.get(lines.size() - 4)).endsWith("lab start --tasks, and open the labs folder in your IDE.");
+        assertThat(lines.get(lines.size() - 4)).endsWith("lab start --tasks, and open labs/31-38-own-broker in your IDE.");
         assertThat(lines.get(lines.size() - 3)).endsWith("lab --route short");
     }
 
