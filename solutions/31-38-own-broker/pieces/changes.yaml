@@ -24,3 +24,7 @@
 11:
   33: [fetch-waits, is-full]
   35: [expire]
+
+12:
+  32: [find-offset]
+  38: [written-alone, journal-knows-cluster, refuse-before-cutting, journal-alone, journal-in-cluster]
