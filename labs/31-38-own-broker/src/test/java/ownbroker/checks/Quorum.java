@@ -1,5 +1,6 @@
 package ownbroker.checks;
 
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.outside.Brokers;
 import brokerfromscratch.testkit.outside.Caller;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Asks the nodes who leads them. */
 public record Quorum(Brokers brokers, Caller caller) {
     private static final Duration ONE_TRY = Duration.ofSeconds(1);
+    private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(4);
 
     /** The leader that a node names. */
     public record View(int leader, int term) {
@@ -35,10 +37,22 @@ public record Quorum(Brokers brokers, Caller caller) {
 
     private Optional<View> answerOf(int node) {
         brokers.observeFor(Duration.ofMillis(30));
+        return describedBy(node).map(quorum -> new View(quorum.leaderId(), quorum.leaderEpoch()));
+    }
+
+    private Optional<DescribeQuorumResponseData.PartitionData> describedBy(int node) {
         return caller.tryNode(node, Requests.describeQuorum(), ONE_TRY).filter(answer -> answer.error() == Errors.NONE).stream()
             .flatMap(answer -> answer.response(DescribeQuorumResponseData.class).topics().stream())
-            .flatMap(topic -> topic.partitions().stream())
-            .map(quorum -> new View(quorum.leaderId(), quorum.leaderEpoch())).findFirst();
+            .flatMap(topic -> topic.partitions().stream()).findFirst();
+    }
+
+    /**
+     * Gives a slow follower time to get the last entry, because before step 38.2, it could be elected without it. This doesn't
+     * wait if the leader reports no sizes, which are optional.
+     */
+    public void letFollowersCatchUp(int leader) {
+        Patience.atMost(TIME_TO_CATCH_UP, () -> describedBy(leader).stream().flatMap(quorum -> quorum.currentVoters().stream())
+            .map(voter -> voter.logEndOffset()).distinct().count() <= 1);
     }
 
     /** Waits until all nodes that run name the same leader, which is one of them. */

@@ -10,7 +10,7 @@ import ownbroker.checks.Requests;
 import ownbroker.checks.Topic;
 
 @Step(1)
-@OnBrokers(3)
+@OnBrokers(value = 3, needsSteadyLeader = true)
 @DisplayName("Lab 37, step 1: A cluster in which a topic is created")
 class CopyCheck {
     @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import ownbroker.checks.Topic;
 
 @Moment
-@OnBrokers(3)
+@OnBrokers(value = 3, needsSteadyLeader = true)
 @DisplayName("Lab 37, the moment")
 class FollowersComeAndGoCheck {
     @Test

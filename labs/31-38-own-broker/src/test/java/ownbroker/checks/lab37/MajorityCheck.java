@@ -17,7 +17,7 @@ import ownbroker.checks.Requests;
 import ownbroker.checks.Topic;
 
 @Step(3)
-@OnBrokers(3)
+@OnBrokers(value = 3, needsSteadyLeader = true)
 @DisplayName("Lab 37, step 3: A leader")
 class MajorityCheck {
     @Test

@@ -21,7 +21,7 @@ import ownbroker.checks.Requests;
 import ownbroker.checks.Topic;
 
 @Step(2)
-@OnBrokers(3)
+@OnBrokers(value = 3, needsSteadyLeader = true)
 @DisplayName("Lab 37, step 2: A node that is not the leader")
 class RedirectCheck {
     @Test

@@ -13,11 +13,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import ownbroker.checks.Quorum;
 import ownbroker.checks.Requests;
 import ownbroker.checks.Topic;
 
 @Step(1)
-@OnBrokers(3)
+@OnBrokers(value = 3, needsSteadyLeader = true)
 @DisplayName("Lab 38, step 1: A new leader")
 class FailOverCheck {
     private static final int LARGE_RECORDS = 24;
@@ -30,6 +31,8 @@ class FailOverCheck {
         var ship = readings.newProducerId();
         readings.commit("monitor", 0, 1);
         readings.write(0, Requests.batch(ship, 0, "a", "b"));
+        var quorum = new Quorum(brokers, caller);
+        quorum.letFollowersCatchUp(readings.leader());
 
         brokers.restartAll();
         readings.awaitAt(1,
@@ -39,7 +42,9 @@ class FailOverCheck {
             && Topic.valuesIn(answer.response(FetchResponseData.class)).size() == 2, "both records",
             "A new leader serves clients when it has applied all entries of the leaders before it.");
         readings.write(0, Requests.batch(ship, 2, "c"));
-        brokers.kill(readings.leader());
+        var leader = readings.leader();
+        quorum.letFollowersCatchUp(leader);
+        brokers.kill(leader);
 
         caller.expect("the offset for the last batch, sent again", readings.write(0, Requests.batch(ship, 2, "c")), 2L,
             "The new leader has applied the same requests as the old one, so it knows this sequence number.");
@@ -54,7 +59,9 @@ class FailOverCheck {
         readings.commit("monitor", 0, 1);
         readings.commit("monitor", 0, 2);
 
-        brokers.kill(readings.coordinator("monitor"));
+        var coordinator = readings.coordinator("monitor");
+        new Quorum(brokers, caller).letFollowersCatchUp(coordinator);
+        brokers.kill(coordinator);
 
         caller.askUntil(Requests.committed("monitor", "readings", 0),
             answer -> answer.error() == Errors.NONE && Topic.committedIn(answer).equals(List.of(2L)), "offset 2",

@@ -131,6 +131,11 @@ public record CheckResult(String className, String method, String title, String 
         return passed() && message.startsWith(SKIPPED);
     }
 
+    /** True if the check has given up because of a busy computer. The judge's {@code Attempts} has the same text. */
+    boolean hasNoVerdict() {
+        return message.startsWith(SKIPPED + "the computer is busy");
+    }
+
     /** True for the last check of a step, which makes random calls. */
     public boolean isRandom() {
         return method.equals("randomCalls");

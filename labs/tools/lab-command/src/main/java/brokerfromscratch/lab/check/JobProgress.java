@@ -118,6 +118,10 @@ final class JobProgress {
     }
 
     private void ended(CheckResult check) {
+        if (check.hasNoVerdict()) {
+            throw new NotJudged("your code was not judged, because %s. Try again when the computer has less to do"
+                .formatted(check.message().substring(CheckResult.SKIPPED.length())));
+        }
         running = null;
         checks.put(check.name(), check);
         // The next checks often reach the same endless loop, and take ten seconds each.

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.DoubleStream;
 
 /** The nodes of one check, with the ids 1, 2 and 3. Each wait fails as soon as one of them has done something wrong. */
 public final class Brokers {
@@ -25,7 +26,10 @@ public final class Brokers {
     /** Apache Kafka, or a command that compiles first, needs longer for everything after a start. */
     private static final int FACTOR_FOR_COMMANDS = 4;
     private static final Duration TIME_TO_END = Duration.ofMillis(500);
+    private static final Duration TIME_TO_REPORT = Duration.ofMillis(300);
     private static final int OUTPUT_LINES = 9;
+    private static final int LOAD_SAMPLES = 10;
+    private static final double BUSY_BELOW_SHARE = 0.7;
 
     /** A learner's program needs none of these settings. They let the same checks pass on mini-broker and on Apache Kafka. */
     private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "false",
@@ -39,6 +43,7 @@ public final class Brokers {
     private final Map<Integer, JudgedNode> programs = new TreeMap<>();
     private final Map<Integer, Integer> advertisedPorts = new TreeMap<>();
     private final Transcript transcript = new Transcript(new ResponseValidator(advertisedPorts));
+    private final Elections elections = new Elections();
     private final List<Runnable> closers = new ArrayList<>();
     private final Thread cleanUp = new Thread(() -> programs.values().forEach(JudgedNode::kill), "ending");
     private volatile AdvertisedVersions advertisedVersions;             // null until the first nodes listen
@@ -108,6 +113,7 @@ public final class Brokers {
         watch();
         note("broker " + node + " is killed");
         programs.get(node).kill();
+        elections.takenAway(node, hasMajority());
         if (network != null) {
             network.close(node);
         }
@@ -125,6 +131,7 @@ public final class Brokers {
     /** Stops all threads of a node, and leaves its connections open. The check is skipped where that is not possible. */
     public void pause(int node) {
         programs.get(node).pause();
+        elections.takenAway(node, hasMajority());
         note("broker " + node + " is paused");
     }
 
@@ -160,6 +167,32 @@ public final class Brokers {
 
     List<String> lastWords(int node) {
         return programs.get(node).lastWords(OUTPUT_LINES / 2);
+    }
+
+    // ---- elections that the check didn't cause ----
+
+    void followElections() {
+        programs.forEach((node, program) -> atTheEnd(new QuorumPoller(node, program, elections).start()));
+    }
+
+    /** Returns true if such an election may explain a failure. A program that ends, hangs or keeps electing has no excuse. */
+    boolean wasDisturbed() {
+        var hasChanged = Patience.atMost(TIME_TO_REPORT, elections::hadUnplannedChange);
+        if (!hasChanged || programs.values().stream().anyMatch(JudgedNode::hasEnded)) {
+            return false;
+        }
+        // A node that the check has left alone is right to keep holding elections.
+        return !hasMajority() || Patience.atMost(Elections.STEADY.multipliedBy(2), () -> elections.haveEnded(awake()));
+    }
+
+    /** Kills the nodes first, so that their own load doesn't count. */
+    boolean isComputerBusy() {
+        programs.values().forEach(JudgedNode::kill);
+        return DoubleStream.generate(Patience::shareOfCore).limit(LOAD_SAMPLES).average().orElseThrow() < BUSY_BELOW_SHARE;
+    }
+
+    private boolean hasMajority() {
+        return awake().size() > programs.size() / 2;
     }
 
     // ---- waiting ----

@@ -5,13 +5,16 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.lang.reflect.Method;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
@@ -27,15 +30,37 @@ public @interface OnBrokers {
     /** The number of nodes: 1 or 3. */
     int value();
 
+    /**
+     * True for the checks of a broker that replicates, but can't survive every change of leader yet. If such a check fails after
+     * a change that it didn't cause, it begins again on new nodes.
+     */
+    boolean needsSteadyLeader() default false;
+
     /** Starts the nodes before a check, and kills them after it. */
-    final class Lifecycle implements BeforeEachCallback, ParameterResolver, TestExecutionExceptionHandler, AfterEachCallback {
+    final class Lifecycle implements BeforeEachCallback, ParameterResolver, InvocationInterceptor,
+            TestExecutionExceptionHandler, AfterEachCallback {
         private static final Namespace OURS = Namespace.create(OnBrokers.class);
 
         @Override
         public void beforeEach(ExtensionContext context) {
-            var brokers = new Brokers(context.getRequiredTestClass().getAnnotation(OnBrokers.class).value());
+            var brokers = new Brokers(settings(context).value());
             context.getStore(OURS).put(Brokers.class, brokers);
             brokers.startAll();
+            if (settings(context).needsSteadyLeader()) {
+                brokers.followElections();
+            }
+        }
+
+        @Override
+        public void interceptTestMethod(Invocation<Void> check, ReflectiveInvocationContext<Method> call,
+                ExtensionContext context) throws Throwable {
+            var attempts = new Attempts(() -> settings(context).needsSteadyLeader() && brokers(context).wasDisturbed(),
+                () -> brokers(context).isComputerBusy());
+            attempts.run(check::proceed, () -> {
+                brokers(context).end(false);
+                beforeEach(context);
+                context.getExecutableInvoker().invoke(call.getExecutable(), context.getRequiredTestInstance());
+            });
         }
 
         @Override
@@ -51,7 +76,9 @@ public @interface OnBrokers {
         /** A wrong response or the end of a program is the cause of whatever a client has thrown after it. */
         @Override
         public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-            brokers(context).watch();
+            if (!Attempts.isWithoutVerdict(thrown)) {
+                brokers(context).watch();
+            }
             throw thrown;
         }
 
@@ -67,6 +94,10 @@ public @interface OnBrokers {
             } finally {
                 brokers.end(hasFailed);
             }
+        }
+
+        private static OnBrokers settings(ExtensionContext context) {
+            return context.getRequiredTestClass().getAnnotation(OnBrokers.class);
         }
 
         private static Brokers brokers(ExtensionContext context) {
