@@ -7,6 +7,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Layers;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.sites.ControlPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +54,13 @@ record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinish
             case "37" -> nodes == 1 ? null : "Until lab 38, a new leader may be missing acknowledged records.";
             default -> null;
         });
+    }
+
+    /** Returns true for the book's broker from step 37.1 to step 38.1, whose followers can't replace an entry yet. */
+    boolean replicatesWithoutRepair() throws IOException {
+        var program = isFinished ? lab.oursAfter() : OwnBrokerSource.read(lab.sourceRoot());
+        var replication = program.files().get("ownbroker/Replication.java");
+        return replication != null && !replication.contains("makeRoomFor");
     }
 
     String inWords() {

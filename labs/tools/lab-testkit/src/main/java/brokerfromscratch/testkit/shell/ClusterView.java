@@ -210,7 +210,10 @@ final class ClusterView {
     /** Waits until each healthy broker knows this many partitions of a topic. */
     static void awaitPartitions(String topic, int count) {
         var topics = new Topics(direct());
-        topics.awaitOnEach("does not know the partitions of " + topic, id -> topics.partitions(id, topic).size() >= count);
+        topics.awaitOnEach("does not know the partitions of " + topic, id -> {
+            OwnBroker.early().writeIfStuck();
+            return topics.partitions(id, topic).size() >= count;
+        });
     }
 
     /** Returns the leader of a partition if that is healthy. */

@@ -32,9 +32,12 @@ public final class OwnBroker {
     /** Unless the program is ours, it also sets these: the learner's sources, and their checksum when they were compiled. */
     private static final String SOURCES = "lab.own.sources";
     private static final String CHECKSUM = "lab.own.checksum";
+    /** It sets this one to true if the program replicates, but lacks the code of step 38.2. */
+    private static final String IS_EARLY = "lab.own.early";
     private static final Duration SILENT_AFTER = Duration.ofSeconds(3);
 
     private static volatile OwnBrokerWatcher watcher = new OwnBrokerWatcher(false);
+    private static volatile EarlyCluster early = new EarlyCluster(false);
     private static volatile ApiVersionsResponseData offer;      // null until a command needs it; the same for all nodes
 
     private OwnBroker() {}
@@ -58,6 +61,7 @@ public final class OwnBroker {
     static LinkedCluster start(int nodes, Map<String, String> settings) {
         offer = null;
         watcher = new OwnBrokerWatcher(nodes > 1);
+        early = new EarlyCluster(nodes > 1 && Boolean.getBoolean(IS_EARLY));
         var plan = LiveNode.plan(nodes, Pause.allowedIn(OwnBroker::command), watcher).with(settings);
         var cluster = LinkedCluster.ofOwnBroker(plan, OwnBroker::highestVersion);
         cluster.observe(watcher);
@@ -72,6 +76,10 @@ public final class OwnBroker {
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    static EarlyCluster early() {
+        return early;
     }
 
     static OwnBrokerWatcher watcher() {

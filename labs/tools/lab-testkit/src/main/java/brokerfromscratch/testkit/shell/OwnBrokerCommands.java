@@ -37,7 +37,9 @@ public final class OwnBrokerCommands {
             if (!OwnBroker.isInUse()) {
                 Screen.sayOnce("leader() is the controller; each partition has its own leader(topic, partition)");
             }
-            return Quorum.awaitLeader();
+            var leader = Quorum.awaitLeader();
+            OwnBroker.early().letFollowersCatchUp(leader);
+            return leader;
         });
     }
 }

@@ -36,10 +36,7 @@ final class OwnBrokerWatcher implements LiveNode.Watcher, Observer {
 
     @Override
     public synchronized void printed(int id, String line) {
-        lines.add(hasSeveralNodes ? "[" + id + "] " + line : line);
-        if (lines.size() > KEPT_LINES) {
-            lines.remove();
-        }
+        note(hasSeveralNodes ? "[" + id + "] " + line : line);
         if (EXCEPTION.matcher(line).matches()) {
             exceptions.put(id, line);
         } else if (OWN_FRAME.matcher(line).matches()) {
@@ -63,6 +60,14 @@ final class OwnBrokerWatcher implements LiveNode.Watcher, Observer {
         var isKilled = ClusterView.faultOf(call.broker()).isPresent();
         if (!isKilled && hangUps.merge(call.header().clientId() + words, 1, Integer::sum) >= MOST_HANG_UPS) {
             failure = words;
+        }
+    }
+
+    /** Keeps a line for {@code output()}. */
+    synchronized void note(String line) {
+        lines.add(line);
+        if (lines.size() > KEPT_LINES) {
+            lines.remove();
         }
     }
 

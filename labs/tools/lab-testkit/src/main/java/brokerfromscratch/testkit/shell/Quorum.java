@@ -100,24 +100,29 @@ final class Quorum {
         }
         if (Wait.quietly(ELECTION_LIMIT, () -> Wait.unless(noteAgreement(), "the election of a leader")).isPresent()) {
             throw new Refusal("the nodes have not agreed on a running leader within %d s; see quorum() and %s"
-                .formatted(ELECTION_LIMIT.toSeconds(), OwnBroker.isInUse() ? "output()" : "trace(\"Vote\")"));
+                .formatted(ELECTION_LIMIT.toSeconds(), OwnBroker.isInUse() ? "output()" : "trace(\"Vote\")")
+                + OwnBroker.early().remedy());
         }
         return lastLeader;
     }
 
-    private static boolean noteAgreement() {
+    private static boolean noteAgreement() throws IOException {
         var views = views();
         var agreed = leaderIn(views).map(View::node).filter(leader -> {
             var reached = ClusterView.healthy().stream().filter(id -> !ClusterView.isCut(id, leader)).toList();
             var following = views.stream().filter(view -> view.leader() == leader).map(View::node).toList();
             return reached.size() > 1 && following.containsAll(reached);
         });
+        OwnBroker.early().writeIfStuck();
         agreed.ifPresent(leader -> lastLeader = leader);
         return agreed.isPresent();
     }
 
     /** Prints a remark if this node was the leader of a cluster that replicates but can't fail over safely yet. */
     static void remarkOnLossOf(int id) {
+        if (id == lastLeader || !ClusterView.hasMajority()) {
+            OwnBroker.early().noteElectionByUser();
+        }
         if (id == lastLeader && ShellCommands.cluster().brokerIds().size() > 1 && !LaterFeature.REPLICATION.isMissing()) {
             LaterFeature.FAIL_OVER.remarkIfMissing();
         }
