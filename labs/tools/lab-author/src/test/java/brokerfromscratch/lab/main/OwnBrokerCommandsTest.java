@@ -166,6 +166,18 @@ class OwnBrokerCommandsTest {
         assertThat(jshell(1, "36 --finished --brokers 3", "topic(\"t\")\n")).contains("different topics: until lab 37");
     }
 
+    @Test
+    @DisplayName("lab run and JShell name an open stub in one line, with the way to run our broker")
+    void openStub() throws IOException {
+        Folders.fill(sources, OURS.withBodies(task -> task.name().equals("intact-entries") ? task.task().stub()
+            : task.task().body()).programAfter(33, 2));
+
+        assertThat(lab(1, "run 33 --port 0")).contains("stopped at findEntries", "lab run 33 --finished")
+            .doesNotContain("at ownbroker.");
+        assertThat(jshell(1, "33", "topic(\"t\")\n")).contains("stopped at findEntries", "lab jshell 33 --finished")
+            .doesNotContain("at ownbroker.", "cluster(1)");
+    }
+
     private void replace(String name, String regex, String replacement) throws IOException {
         var file = sources.resolve("ownbroker").resolve(name);
         assertThat(Files.readString(file)).containsPattern(regex);

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Layers;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.sites.ControlPort;
@@ -61,6 +62,11 @@ record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinish
         var program = isFinished ? lab.oursAfter() : OwnBrokerSource.read(lab.sourceRoot());
         var replication = program.files().get("ownbroker/Replication.java");
         return replication != null && !replication.contains("makeRoomFor");
+    }
+
+    /** Returns the command line that chooses this lab and this many nodes. */
+    String typed(String command) {
+        return LearnerContext.type(command, lab.lab()) + (nodes == 1 ? "" : " --brokers " + nodes);
     }
 
     String inWords() {

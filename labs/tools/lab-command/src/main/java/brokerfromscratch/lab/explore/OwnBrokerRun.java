@@ -4,6 +4,7 @@ import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
 import brokerfromscratch.brokers.CompiledSources;
 import brokerfromscratch.brokers.LiveNode;
+import brokerfromscratch.brokers.StubTraces;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.Folders;
@@ -15,8 +16,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the small broker for {@code lab run NN}, shows its output, and performs orders from another terminal. */
@@ -33,6 +37,8 @@ final class OwnBrokerRun implements LiveNode.Watcher {
     private final Path folder;
     private final Terminal terminal;
     private final Optional<CompiledSources> sources;
+    private final Map<Integer, StubTraces> traces = new ConcurrentHashMap<>();      // by node
+    private final Set<StubTraces.Stub> stubs = ConcurrentHashMap.newKeySet();       // those that the nodes have reached
     private ControlPort control;                    // both are set before the first node starts
     private BrokerCluster cluster;
 
@@ -113,7 +119,15 @@ final class OwnBrokerRun implements LiveNode.Watcher {
 
     @Override
     public void printed(int id, String line) {
-        terminal.say("%s", cluster.isReplicated() ? "[" + id + "] " + line : line);
+        if (!traces.computeIfAbsent(id, first -> new StubTraces(this::sayOnce)).takes(line)) {
+            terminal.say("%s", cluster.isReplicated() ? "[" + id + "] " + line : line);
+        }
+    }
+
+    private void sayOnce(StubTraces.Stub stub) {
+        if (stubs.add(stub)) {
+            terminal.say("%s", stub.inWords(choice.typed("run")));
+        }
     }
 
     @Override
@@ -122,15 +136,20 @@ final class OwnBrokerRun implements LiveNode.Watcher {
         if (exitCode == INTERRUPTED) {
             return;
         } else if (othersRun) {
-            terminal.say("Broker %d exited with code %d. To start it again: %s", id, exitCode, order("start", id));
+            sayExit(id, exitCode, ". To start it again: " + order("start", id));
             return;
         }
-        terminal.say("Broker %d exited with code %d, but a broker should keep running until you stop it.", id, exitCode);
+        sayExit(id, exitCode, ", but a broker should keep running until you stop it.");
         try {
             control.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** After a stub, the line about it is all the advice that the learner needs. */
+    private void sayExit(int id, int exitCode, String advice) {
+        terminal.say("Broker %d exited with code %d%s", id, exitCode, stubs.isEmpty() ? advice : ".");
     }
 
     private String order(String action, int id) {

@@ -92,12 +92,14 @@ final class ClusterView {
 
     static void requireMajority() {
         if (!hasMajority()) {
+            OwnBroker.watcher().requireNoStub();
             throw new Refusal("no leader can be elected: " + Screen.list(faults()));
         }
     }
 
     static void requireAnyBroker() {
         if (healthy().isEmpty()) {
+            OwnBroker.watcher().requireNoStub();
             throw new Refusal("no broker answers: " + Screen.list(faults()));
         }
     }

@@ -16,7 +16,7 @@ enum LaterFeature {
     FAIL_OVER(38, "a new leader may lack acknowledged records, and nodes may disagree about them");
 
     /** {@code lab jshell NN} sets this system property for labs 31 to 38. */
-    private static final String SESSION_LAB = "lab.own.lab";
+    static final String SESSION_LAB = "lab.own.lab";
 
     private final int lab;
     private final String untilThen;

@@ -52,8 +52,10 @@ public final class OwnBroker {
         try {
             ShellCommands.cluster(Integer.getInteger(NODES, 1));
         } catch (BrokerFailure e) {
-            watcher.take().forEach(line -> Screen.say("%s", line));
-            Screen.say("%s", e.getMessage());
+            if (!watcher.isAtStub()) {
+                watcher.take().forEach(line -> Screen.say("%s", line));
+                Screen.say("%s", e.getMessage());
+            }
         }
         Screen.say("Commands: topic(name)  produce(topic, value)  consume(topic)  output()  help()");
     }

@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.shell;
 
 import brokerfromscratch.brokers.LiveNode;
+import brokerfromscratch.brokers.StubTraces;
 import brokerfromscratch.testkit.faults.Call;
 import brokerfromscratch.testkit.faults.Observer;
 import java.util.ArrayDeque;
@@ -26,9 +27,12 @@ final class OwnBrokerWatcher implements LiveNode.Watcher, Observer {
     private final boolean hasSeveralNodes;
     private final Queue<String> lines = new ArrayDeque<>();
     private final Map<Integer, String> exceptions = new HashMap<>();        // by node, until a frame of the learner's follows
-    private final Set<String> shownFrames = new HashSet<>();                // this and the next two: since the command began
+    private final Map<Integer, StubTraces> traces = new HashMap<>();        // by node
+    private final Set<String> shownFrames = new HashSet<>();                // this and the next three: since the command began
     private final Map<String, Integer> hangUps = new HashMap<>();
     private String failure;                                                 // null without one
+    private boolean isAtStub;
+    private String lastStub;                                                // in words; null until a node reaches one
 
     OwnBrokerWatcher(boolean hasSeveralNodes) {
         this.hasSeveralNodes = hasSeveralNodes;
@@ -37,6 +41,9 @@ final class OwnBrokerWatcher implements LiveNode.Watcher, Observer {
     @Override
     public synchronized void printed(int id, String line) {
         note(hasSeveralNodes ? "[" + id + "] " + line : line);
+        if (traces.computeIfAbsent(id, first -> new StubTraces(this::reached)).takes(line)) {
+            return;
+        }
         if (EXCEPTION.matcher(line).matches()) {
             exceptions.put(id, line);
         } else if (OWN_FRAME.matcher(line).matches()) {
@@ -47,9 +54,19 @@ final class OwnBrokerWatcher implements LiveNode.Watcher, Observer {
         }
     }
 
+    private void reached(StubTraces.Stub stub) {
+        lastStub = stub.inWords("./lab jshell " + System.getProperty(LaterFeature.SESSION_LAB)
+            + (hasSeveralNodes ? " --brokers 3" : ""));
+        if (!isAtStub) {
+            Screen.say("%s", lastStub);
+        }
+        isAtStub = true;
+    }
+
     @Override
     public synchronized void ended(int id, int exitCode) {
-        Screen.say("broker %d has ended with exit code %d; restart(%d) starts it again", id, exitCode, id);
+        Screen.say("broker %d has ended with exit code %d%s", id, exitCode,
+            isAtStub ? "" : "; restart(" + id + ") starts it again");
         failure = "broker " + id + " has ended";
     }
 
@@ -75,11 +92,26 @@ final class OwnBrokerWatcher implements LiveNode.Watcher, Observer {
         shownFrames.clear();
         hangUps.clear();
         failure = null;
+        isAtStub = false;
+    }
+
+    /** Returns true if a node has reached an open stub since the command began. */
+    synchronized boolean isAtStub() {
+        return isAtStub;
+    }
+
+    /** Names the open stub that a node has reached, if there is one. Call it before giving another reason for a refusal. */
+    synchronized void requireNoStub() {
+        if (lastStub != null) {
+            throw new Refusal(lastStub);
+        }
     }
 
     /** Throws an exception if a node has ended during this command, or keeps closing a client's connection. */
     synchronized void requireNoFailure() {
-        if (failure != null) {
+        if (failure != null && isAtStub) {
+            throw new Refusal(failure);
+        } else if (failure != null) {
             throw Slips.shorten(new IllegalStateException(failure + "; see output()"));
         }
     }

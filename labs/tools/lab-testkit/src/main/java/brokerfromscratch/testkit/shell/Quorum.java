@@ -99,6 +99,7 @@ final class Quorum {
             throw new Refusal("three nodes need a leader, and they report one from lab 36 on. Until then, use cluster(1).");
         }
         if (Wait.quietly(ELECTION_LIMIT, () -> Wait.unless(noteAgreement(), "the election of a leader")).isPresent()) {
+            OwnBroker.watcher().requireNoStub();
             throw new Refusal("the nodes have not agreed on a running leader within %d s; see quorum() and %s"
                 .formatted(ELECTION_LIMIT.toSeconds(), OwnBroker.isInUse() ? "output()" : "trace(\"Vote\")")
                 + OwnBroker.early().remedy());

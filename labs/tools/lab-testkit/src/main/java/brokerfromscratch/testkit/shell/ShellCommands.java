@@ -129,6 +129,7 @@ public final class ShellCommands {
     /** Returns the cluster, for everything without a command of its own. */
     public static Cluster cluster() {
         if (cluster == null) {
+            OwnBroker.watcher().requireNoStub();
             throw new Refusal("there is no cluster yet. Start one: cluster(1)");
         }
         return cluster;

@@ -89,6 +89,7 @@ public final class TopicCommands {
         }
         var count = partitions.orElseGet(() -> before > 0 ? before : defaultPartitions());
         if (!ClusterView.hasMajority()) {
+            OwnBroker.watcher().requireNoStub();
             throw new Refusal("topics cannot change without a controller: " + Screen.list(ClusterView.faults()));
         } else if (before > 0 && (typed.containsKey(FACTOR) || typed.containsKey(REPLICAS))) {
             throw new IllegalArgumentException(name + " exists; admin().alterPartitionReassignments changes its replicas");

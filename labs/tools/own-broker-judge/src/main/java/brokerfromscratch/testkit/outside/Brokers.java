@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -165,6 +166,11 @@ public final class Brokers {
         return programs.get(node).cpuTime();
     }
 
+    /** Returns a sentence about an open stub that a node has reached. It explains a failure better than any request. */
+    Optional<String> openStub() {
+        return programs.values().stream().flatMap(program -> program.output().openStub().stream()).findFirst();
+    }
+
     List<String> lastWords(int node) {
         return programs.get(node).lastWords(OUTPUT_LINES / 2);
     }
@@ -178,7 +184,7 @@ public final class Brokers {
     /** Returns true if such an election may explain a failure. A program that ends, hangs or keeps electing has no excuse. */
     boolean wasDisturbed() {
         var hasChanged = Patience.atMost(TIME_TO_REPORT, elections::hadUnplannedChange);
-        if (!hasChanged || programs.values().stream().anyMatch(JudgedNode::hasEnded)) {
+        if (!hasChanged || openStub().isPresent() || programs.values().stream().anyMatch(JudgedNode::hasEnded)) {
             return false;
         }
         // A node that the check has left alone is right to keep holding elections.
@@ -246,7 +252,7 @@ public final class Brokers {
             // A program that crashes can close its connections before it has ended, and its end explains more.
             Patience.atMost(TIME_TO_END, () -> programs.values().stream().anyMatch(JudgedNode::hasEnded));
             programs.values().forEach(JudgedNode::watch);
-            throw wrong;
+            throw openStub().map(AssertionError::new).orElse(wrong);
         }
     }
 

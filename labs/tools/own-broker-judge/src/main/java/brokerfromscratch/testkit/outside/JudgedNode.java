@@ -105,8 +105,10 @@ final class JudgedNode extends ProgramNode {
     void watch() {
         var process = process();
         if (process != null && !process.isAlive()) {
-            throw new AssertionError("Your program has ended with exit code %d, but a broker runs until it is stopped."
-                .formatted(process.exitValue()) + (mayHaveEndedWithConnection(process) ? ABOUT_THE_PROBE : ""));
+            Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive());
+            var ending = "Your program has ended with exit code %d, but a broker runs until it is stopped."
+                .formatted(process.exitValue()) + (mayHaveEndedWithConnection(process) ? ABOUT_THE_PROBE : "");
+            throw new AssertionError(output.openStub().orElse(ending));
         }
         if (printedBytes > MAX_PRINTED_BYTES) {
             throw new AssertionError("Your program prints without end: it was stopped after 20 MB of output.");
@@ -115,7 +117,6 @@ final class JudgedNode extends ProgramNode {
 
     /** True if the program has listened, and has then either returned normally or printed an EOFException last. */
     private boolean mayHaveEndedWithConnection(Process ended) {
-        Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive());
         return wasProbed && (ended.exitValue() == 0
             || lastWords(LINES_OF_AN_EXCEPTION).stream().anyMatch(line -> line.contains("EOFException")));
     }

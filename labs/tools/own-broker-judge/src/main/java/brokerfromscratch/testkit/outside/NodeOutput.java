@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.brokers.StubTraces;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What one node has printed in all of its starts: everything in a file, and the end in memory. Thread-safe. */
@@ -20,6 +22,8 @@ final class NodeOutput {
     private final Path file;
     private final List<String> lines = new ArrayList<>();
     private final StringBuilder unfinished = new StringBuilder();
+    private final StubTraces traces = new StubTraces(reached -> stub = reached);
+    private StubTraces.Stub stub;                   // null until the node reaches one
     private int framesInARow;
 
     NodeOutput(Path file) {
@@ -59,9 +63,16 @@ final class NodeOutput {
         return all.subList(first, all.size());
     }
 
+    /** Returns a sentence about the last open stub that the node has reached. */
+    synchronized Optional<String> openStub() {
+        var command = System.getProperty("lab.check", "./lab check 38").replace(" check ", " run ");
+        return Optional.ofNullable(stub).map(reached -> reached.inWords(command));
+    }
+
     private void endLine() {
         var line = unfinished.toString();
         unfinished.setLength(0);
+        traces.takes(line);
         if (!NOT_OWN.matcher(line).matches()) {
             framesInARow = FRAME.matcher(line).matches() ? framesInARow + 1 : 0;
             if (framesInARow <= KEPT_FRAMES) {

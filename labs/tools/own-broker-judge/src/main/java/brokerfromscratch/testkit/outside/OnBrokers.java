@@ -73,13 +73,14 @@ public @interface OnBrokers {
             return parameter.getParameter().getType() == Brokers.class ? brokers(context) : new Caller(brokers(context));
         }
 
-        /** A wrong response or the end of a program is the cause of whatever a client has thrown after it. */
+        /** A wrong response, an open stub or the end of a program is the cause of whatever a client has thrown after it. */
         @Override
         public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
             if (!Attempts.isWithoutVerdict(thrown)) {
                 brokers(context).watch();
             }
-            throw thrown;
+            var stub = brokers(context).openStub().filter(any -> !(thrown instanceof TestAbortedException));
+            throw stub.isPresent() ? new AssertionError(stub.get(), thrown) : thrown;
         }
 
         @Override
@@ -92,7 +93,7 @@ public @interface OnBrokers {
                 }
                 hasFailed = context.getExecutionException().filter(e -> !(e instanceof TestAbortedException)).isPresent();
             } finally {
-                brokers.end(hasFailed);
+                brokers.end(hasFailed && brokers.openStub().isEmpty());
             }
         }
 
