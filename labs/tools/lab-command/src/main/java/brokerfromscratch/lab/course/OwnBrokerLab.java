@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.Problem;
@@ -13,12 +14,15 @@ import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.marks.SourceLimits;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.slips.GuidedWay;
 import brokerfromscratch.lab.slips.Occasion;
+import brokerfromscratch.lab.slips.WithOurAnswers;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +31,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -131,6 +138,11 @@ public final class OwnBrokerLab extends CourseLab {
 
     @Override
     public List<String> differences(Path sources, LabReport report) {
+        return differences(sources, report, check -> WithOurAnswers.UNKNOWN);
+    }
+
+    /** @param trial repeats a failed check with our answers */
+    public List<String> differences(Path sources, LabReport report, Function<CheckResult, WithOurAnswers> trial) {
         if (report.judge() instanceof OutsideRun run && !run.command().isEmpty()) {
             return List.of();
         }
@@ -140,12 +152,18 @@ public final class OwnBrokerLab extends CourseLab {
         }
         return report.checks().stream().filter(check -> check.status() == Status.FAILED && !check.isReview()).findFirst()
             .map(check -> differences(sources, Occasion.Kind.FAILED_CHECK, check.step(),
-                check.message() + "\n" + String.join("\n", check.output())))
+                check.message() + "\n" + String.join("\n", check.output()), () -> trial.apply(check)))
             .orElse(List.of());
     }
 
     /** Returns lines that show where the sources differ from the book's. The first is empty, to set them off. */
-    public synchronized List<String> differences(Path sources, Occasion.Kind kind, int step, String failure) {
+    public List<String> differences(Path sources, Occasion.Kind kind, int step, String failure) {
+        return differences(sources, kind, step, failure, () -> WithOurAnswers.UNKNOWN);
+    }
+
+    /** The same for a failed test that can be repeated with our answers. */
+    public synchronized List<String> differences(Path sources, Occasion.Kind kind, int step, String failure,
+            Supplier<WithOurAnswers> trial) {
         if (ToolProvider.getSystemJavaCompiler() == null) {
             return List.of();
         }
@@ -153,7 +171,7 @@ public final class OwnBrokerLab extends CourseLab {
             SourceLimits.require(sources);
             guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
             var record = sources.equals(sourceRoot()) ? shared.record() : ProjectRecord.NONE;
-            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure),
+            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure, trial),
                 shared.ours().changes().after(record.release()), record.pace() == Pace.TASKS ? supplied() : Optional.empty());
             return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
         } catch (IOException | UncheckedIOException | LabException e) {
@@ -165,7 +183,9 @@ public final class OwnBrokerLab extends CourseLab {
         var project = shared.read();
         var step = project.position().step();
         var repair = project.isIncomplete() ? LearnerContext.type("start") : OwnBrokerProject.restoring(step, true);
-        return step.equals(Stop.BEGINNING) ? Optional.empty() : Optional.of(new GuidedWay.Supplied(step, repair));
+        var filledIn = project.tasks().stream().filter(task -> project.state(task) == TaskState.OURS).map(Piece::id)
+            .collect(Collectors.toSet());
+        return step.equals(Stop.BEGINNING) ? Optional.empty() : Optional.of(new GuidedWay.Supplied(step, repair, filledIn));
     }
 
     /** The failure is our own broker as it is before the lab. */

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
@@ -20,9 +21,11 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.slips.Occasion;
+import brokerfromscratch.lab.slips.WithOurAnswers;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskHelp;
@@ -34,6 +37,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -112,7 +116,7 @@ public final class CheckCommand implements Callable<Integer> {
             var whole = (route.isPresent() && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, context.progress().lab(lab.lab()));
-            var live = listener(context, lab);
+            var live = listener(context, lab, engine);
             var report = engine.check(job, live);
             ResultsFile.write(report, job.work());
             live.sayReport(report, job.sources(), all, step != null);
@@ -133,7 +137,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (exitCode == 0 && schedule == null && sources == null) {
             ProgressUpdate.examinationPassed(LearnerContext.at(repository, terminal));
         } else if (exitCode == 1 && Files.exists(ExamRun.printedIn(lab.home()))) {
-            sayDifferences(lab, Occasion.Kind.FAILED_CHECK, "", terminal);
+            sayDifferences(lab, Occasion.Kind.FAILED_CHECK, "", () -> WithOurAnswers.UNKNOWN, terminal);
         }
         return exitCode;
     }
@@ -157,14 +161,18 @@ public final class CheckCommand implements Callable<Integer> {
         }
         try (var tests = new RulesRun(repository, job, lab::pieces)) {
             var passed = CompletableFuture.supplyAsync(() -> isOfProject() ? Passed.of(context) : null);    // beside the tests
-            var report = tasks == null ? tests.ofLab(job.sources(), number) : tests.ofTasks(job.sources(), tasks);
+            OurAnswersTrial.Tests<RulesReport> chosenTests =
+                folder -> tasks == null ? tests.ofLab(folder, number) : tests.ofTasks(folder, tasks);
+            var report = chosenTests.on(job.sources());
             report.lines().forEach(line -> terminal.say("%s", line));
             if (isOfProject()) {
                 TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.join().project())).forEach(terminal::say);
             }
             if (!report.compiles() || report.has(Verdict.Kind.FAILED)) {
+                Supplier<WithOurAnswers> trial =
+                    () -> isOfProject() ? new OurAnswersTrial(lab).ofQuickTests(report, chosenTests) : WithOurAnswers.UNKNOWN;
                 sayDifferences(lab, report.compiles() ? Occasion.Kind.FAILED_RULE : Occasion.Kind.COMPILE_ERROR,
-                    report.failures(), terminal);
+                    report.failures(), trial, terminal);
             }
             if (isOfProject()) {
                 passed.join().note(report);
@@ -182,10 +190,11 @@ public final class CheckCommand implements Callable<Integer> {
         return sources == null && command == null;
     }
 
-    private void sayDifferences(CourseLab lab, Occasion.Kind kind, String failure, Terminal terminal) {
+    private void sayDifferences(CourseLab lab, Occasion.Kind kind, String failure, Supplier<WithOurAnswers> trial,
+            Terminal terminal) {
         if (command == null && lab instanceof OwnBrokerLab own) {
             var scope = step == null || kind == Occasion.Kind.COMPILE_ERROR ? Occasion.WHOLE_LAB : step;
-            own.differences(jobFor(lab).sources(), kind, scope, failure).forEach(line -> terminal.say("%s", line));
+            own.differences(jobFor(lab).sources(), kind, scope, failure, trial).forEach(line -> terminal.say("%s", line));
         }
     }
 
@@ -217,9 +226,19 @@ public final class CheckCommand implements Callable<Integer> {
         return step == null ? report.isCoreGreen() && !report.isMomentRed() : report.problem() == null && report.isGreen(step);
     }
 
-    private LiveProgress listener(LearnerContext context, CourseLab lab) {
+    private LiveProgress listener(LearnerContext context, CourseLab lab, CheckEngine engine) {
         var terminal = context.terminal();
         return new LiveProgress(context, lab, sources == null) {
+            @Override
+            WithOurAnswers withOurAnswers(OwnBrokerLab own, CheckResult failed) {
+                if (!isOfProject() || !context.hasPace(Pace.TASKS)) {
+                    return WithOurAnswers.UNKNOWN;
+                }
+                terminal.say("");
+                terminal.say("You've edited given code, so this check runs again on a copy with our answers ...");
+                return new OurAnswersTrial(own).ofCheck(failed, engine);
+            }
+
             @Override
             public void momentBegins(LabReport soFar) {
                 var lines = ReportText.beforeMoment(soFar, lab.home(), terminal.showsBlocks());

@@ -1,11 +1,14 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.JobListener;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.slips.WithOurAnswers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +53,14 @@ class LiveProgress implements JobListener {
     /** Prints the report of a job that has ended. The other parameters are those of {@link ReportText#of}. */
     void sayReport(LabReport report, Path sources, boolean all, boolean part) {
         say(ReportText.of(isStoryTold ? report.withoutStory() : report, lab.home(), all, part, terminal.showsBlocks()));
-        say(lab.differences(sources, report));
+        say(lab instanceof OwnBrokerLab own ? own.differences(sources, report, check -> withOurAnswers(own, check))
+            : lab.differences(sources, report));
         isStoryTold = false;
+    }
+
+    /** By default, a failed check isn't repeated, because {@code lab watch} has to be ready for the next save. */
+    WithOurAnswers withOurAnswers(OwnBrokerLab own, CheckResult failed) {
+        return WithOurAnswers.UNKNOWN;
     }
 
     void conclude(LabReport report, boolean isGreen) {

@@ -24,8 +24,12 @@ public final class GuidedWay {
     /** A member as it is after the piece with this index. */
     record Version(int index, Code code) {}
 
-    /** The step up to which {@code lab} has supplied the code, and the command that restores it. */
-    public record Supplied(Stop step, String repair) {}
+    /**
+     * The step up to which {@code lab} has supplied the code, and the command that restores it.
+     *
+     * @param filledIn the ids of the tasks that have our answer
+     */
+    public record Supplied(Stop step, String repair, Set<String> filledIn) {}
 
     private final List<Piece> pieces;
     private final Map<String, List<Version>> history = new LinkedHashMap<>();       // by member, oldest first
@@ -72,8 +76,11 @@ public final class GuidedWay {
                 .map(slip -> text.of(slip.finding())).orElse(List.of());
         }
         var matching = new Matching(this, files, revised, reached);
-        return !matching.followsBook() ? List.of()
-            : text.of(new Diagnosis(this, matching, new Comparison(this, files, matching, revised), occasion));
+        if (!matching.followsBook()) {
+            return List.of();
+        }
+        var diagnosis = new Diagnosis(this, matching, new Comparison(this, files, matching, revised), occasion);
+        return new AnswerAdvice(diagnosis, supplied).insteadOfComparison().orElseGet(() -> text.of(diagnosis));
     }
 
     static Source sourceOf(Piece piece, JavaFile file) {

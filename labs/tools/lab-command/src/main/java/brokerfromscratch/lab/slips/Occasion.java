@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.slips;
 
 import brokerfromscratch.lab.pieces.Piece;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -8,12 +9,17 @@ import java.util.regex.Pattern;
  *
  * @param step    the step that failed or was asked for, or {@link #WHOLE_LAB}
  * @param failure the failure's text. Differences at the lines that it names come first
+ * @param trial   repeats the failed test. That takes time, so it is called only if the given code differs from the book's
  */
-public record Occasion(Kind kind, int lab, int step, String failure) {
+public record Occasion(Kind kind, int lab, int step, String failure, Supplier<WithOurAnswers> trial) {
     public static final int WHOLE_LAB = 0;
 
     /** Only a request gets all differences. The quick test of a rule doesn't need the rest of its step, but a check does. */
     public enum Kind { FAILED_CHECK, FAILED_RULE, COMPILE_ERROR, REQUEST }
+
+    public Occasion(Kind kind, int lab, int step, String failure) {
+        this(kind, lab, step, failure, () -> WithOurAnswers.UNKNOWN);
+    }
 
     /** Returns a negative number for a piece of an earlier step, and a positive one for a later step. */
     int orderOf(Piece piece) {

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.project.Stop;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -299,6 +301,31 @@ class ComparisonTest {
             assertThat(afterFailureOf(piece.lab(), piece.step())).as(piece.name()).doesNotContain("ours ")
                 .containsAnyOf(MATCHES, "You haven't reached piece " + (piece.number() + 1) + " yet");
         }
+    }
+
+    @Test
+    @DisplayName("blames an edit to supplied code only if our answers fail there, too")
+    void blame() throws IOException {
+        project = new TreeMap<>(OURS.withAlternatives().programAfter(32, 2));
+        edit("Partition", "onlyBatchOf(records);", "onlyBatchOf(records); if (batch.sizeInBytes() > 9999) { return -1; }");
+
+        assertThat(taskByTask(WithOurAnswers.PASSES)).contains("your answer in batchesFrom").doesNotContain("restore", "9999");
+        assertThat(taskByTask(WithOurAnswers.UNKNOWN)).contains("your answer in batchesFrom").doesNotContain("restore", "9999");
+        assertThat(taskByTask(WithOurAnswers.FAILS)).contains("Partition.java", "restore").doesNotContain("batchesFrom");
+    }
+
+    @Test
+    @DisplayName("is left out if supplied code has an open stub")
+    void onlyStub() throws IOException {
+        project = OURS.withStubs().programAfter(32, 2);
+
+        assertThat(taskByTask(WithOurAnswers.FAILS)).startsWith("Your turn: batchesFrom").doesNotContain("Compared", "piece");
+    }
+
+    private String taskByTask(WithOurAnswers trial) throws IOException {
+        var occasion = new Occasion(Occasion.Kind.FAILED_CHECK, 32, 2, "", () -> trial);
+        var supplied = new GuidedWay.Supplied(new Stop(32, 2), "./lab start 32 2", Set.of());
+        return String.join("\n", BOOK.compare(Folders.fill(sources, project), occasion, revised, Optional.of(supplied)));
     }
 
     /** Returns the line of the change. */
