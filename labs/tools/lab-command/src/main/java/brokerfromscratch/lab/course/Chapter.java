@@ -5,7 +5,9 @@ import brokerfromscratch.lab.pieces.Piece;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +24,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Matches the rest of a step in chapters 31 to 38, from its tour of our code on. */
     private static final Pattern FROM_TOUR =
         Pattern.compile("(?ms)^\\[discrete]\\R=== The (code around|given code).*?(?=^(\\[#[\\w-]+]\\R)?== )");
+    private static final Pattern STARTS_BROKER = Pattern.compile("(?<=\\./lab )(jshell|run) \\d\\d( --brokers 3)?");
     private static final String FOLD_OF_TASK = "(?ms)#task-%s]$.*?^\\[%%collapsible\\.%s]\\R\\V+\\R====$(.*?)^====$";
 
     /** It has no lines if this copy of the course has no book. */
@@ -58,6 +61,14 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     public int sectionOf(int step, String must) {
         var line = anchors.getOrDefault("must-" + must, anchors.getOrDefault(step == 0 ? "moment" : "step-" + step, 0));
         return headings.stream().filter(heading -> heading <= line).reduce(0, Math::max);
+    }
+
+    /** Returns the arguments of {@code lab} for the example that follows a step's last task, such as {@code jshell 33}. */
+    public Optional<String> exampleAfterTasks(int step) {
+        var text = String.join("\n", section(sectionOf(step, "")));
+        var lastAnswer = text.lastIndexOf("[Our answer");
+        return lastAnswer < 0 ? Optional.empty()
+            : STARTS_BROKER.matcher(text.substring(lastAnswer)).results().map(MatchResult::group).findFirst();
     }
 
     /** Returns where the reading for a section begins: after the section of the step before it. */

@@ -144,7 +144,8 @@ public final class WatchCommand implements Callable<Integer> {
                     terminal.say("%n%s  The quick tests", now());
                     quick.lines().forEach(line -> terminal.say("%s", line));
                     TaskHelp.whereToReadOn(TaskHelp.solvedIn(quick, context.course().ownBroker().read())).forEach(terminal::say);
-                    route.filter(TaskRoute::canGoOn).flatMap(TaskRoute::advice).ifPresent(terminal::say);
+                    route.filter(each -> each.canGoOn() || quick.exitCode() == 0)
+                        .flatMap(each -> each.canGoOn() ? each.advice() : each.example().inWords()).ifPresent(terminal::say);
                 });
                 return !isLeft.getAsBoolean() && report.filter(quickTests::saysAll).isEmpty();
             }

@@ -9,6 +9,7 @@ import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesReport;
@@ -93,7 +94,12 @@ final class WatchState {
     }
 
     private String afterTasks() {
-        return (offerOfReasoning() + (canGoOn() ? "Press n to go on." : "")).strip();
+        return (offerOfReasoning() + example() + (canGoOn() ? "Press n to go on." : "")).strip();
+    }
+
+    private String example() {
+        return route().filter(each -> each.pending().isEmpty()).flatMap(each -> each.example().inWords())
+            .map(words -> NextStep.wrapped(words) + "\n").orElse("");
     }
 
     private String offerOfReasoning() {
@@ -322,7 +328,7 @@ final class WatchState {
         }
         var next = route().isPresent() ? Optional.of("your next task").filter(any -> canGoOn())
             : context.course().next(lab.lab(), context.progress()).map(number -> "lab " + context.lab(number).folder());
-        return offerOfReasoning() + next.map("Press c for the end of the chapter, and n for %s."::formatted)
+        return offerOfReasoning() + example() + next.map("Press c for the end of the chapter, and n for %s."::formatted)
             .orElseGet(() -> TaskRoute.nextStep(context).inOneLine())
             + (context.progress().lab(lab.lab()).isFinished() ? "" : "\n" + TaskRoute.NOT_DONE_YET);
     }

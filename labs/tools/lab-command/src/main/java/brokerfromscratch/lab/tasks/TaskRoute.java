@@ -143,10 +143,14 @@ public final class TaskRoute {
             return Optional.of("Your next task is %s, in step %s. Continue: %s. Stuck? %s".formatted(Verdict.titleOf(task), step,
                 LearnerContext.type("watch"), LearnerContext.type("hint")));
         } else if (isAtEndOfLab() && !hasPassedLab()) {
-            return Optional.of("Now let Kafka's own clients test your broker: " + LearnerContext.type("check"));
+            return Optional.of(example().before("Now let Kafka's own clients test your broker: " + LearnerContext.type("check")));
         }
         return next().map(stop -> redNow() + (hasTasks(stop) ? "Get your next task: " : "Get the rest of this lab's code: ")
-            + LearnerContext.type("start")).or(this::beforeExam);
+            + LearnerContext.type("start")).map(start -> isAtEndOfLab() ? start : example().before(start)).or(this::beforeExam);
+    }
+
+    public ChapterExample example() {
+        return new ChapterExample(context, here());
     }
 
     /** Returns a sentence about a finished lab that has failed since, or nothing. */

@@ -33,6 +33,16 @@ class ChapterTest {
     }
 
     @Test
+    @DisplayName("knows the command for the example after a step's tasks")
+    void example() {
+        assertThat(Chapter.of(COURSE.lab("31")).exampleAfterTasks(2)).hasValue("run 31");
+        assertThat(Chapter.of(COURSE.lab("33")).exampleAfterTasks(1)).hasValue("jshell 33");
+        assertThat(Chapter.of(COURSE.lab("38")).exampleAfterTasks(2)).hasValue("jshell 38 --brokers 3");
+        assertThat(Chapter.of(COURSE.lab("34")).exampleAfterTasks(2)).as("no example").isEmpty();
+        assertThat(Chapter.of(COURSE.lab("34")).exampleAfterTasks(3)).as("no task").isEmpty();
+    }
+
+    @Test
     @DisplayName("leaves the guided way folded, and says where to read it")
     void guided() {
         var chapter = Chapter.of(COURSE.lab("31"));

@@ -104,6 +104,18 @@ class OwnChecksTest {
         assertThat(out.toString()).containsOnlyOnce("3000 readings arrived").contains("The lab is done");
     }
 
+    @Test
+    @DisplayName("no longer leads to the chapter's example, which comes before any other advice until then")
+    void exampleFirst() throws IOException {
+        Folders.copy(Path.of("../../../book/chapters"), course.repository().root().resolve("book/chapters"));
+        beAt(32, 2);
+        assertThat(course.firstScreen()).containsSubsequence("example", "lab jshell 32", "Get your next task");
+        beAt(32, 3);
+        assertThat(course.firstScreen()).containsSubsequence("example", "lab jshell 32", "Now let Kafka's own clients");
+
+        assertThat(check(32, Status.NOT_RUN)).contains("Get your next task").doesNotContain("example");
+    }
+
     /** Gives the project all code up to this step, with our answers. */
     private void beAt(int lab, int step) throws IOException {
         var project = course.ownBroker();
