@@ -68,6 +68,15 @@ class HostileCodeTest {
     }
 
     @Test
+    @DisplayName("a check that gives up on a busy computer gives no results, instead of counting as skipped")
+    void noVerdict() throws IOException {
+        var lab = new SmallLab(labFolder).counting("return n;").check("CountCheck", "@Step(1)",
+            "one org.junit.jupiter.api.Assumptions.abort(\"the computer is busy\");");
+
+        assertThatThrownBy(() -> engine.check(lab.job())).isInstanceOf(NotJudged.class).hasMessageContaining("not judged");
+    }
+
+    @Test
     @DisplayName("a process that gets no CPU time gives no results, and the computer is called busy")
     void busy() throws IOException {
         assumeTrue(Files.exists(Path.of("/bin/kill")), "there are no signals");

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.DoubleStream;
 
 /** The nodes of one check, with the ids 1, 2 and 3. Each wait fails as soon as one of them has done something wrong. */
 public final class Brokers {
@@ -29,8 +28,6 @@ public final class Brokers {
     private static final Duration TIME_TO_END = Duration.ofMillis(500);
     private static final Duration TIME_TO_REPORT = Duration.ofMillis(300);
     private static final int OUTPUT_LINES = 9;
-    private static final int LOAD_SAMPLES = 10;
-    private static final double BUSY_BELOW_SHARE = 0.7;
 
     /** A learner's program needs none of these settings. They let the same checks pass on mini-broker and on Apache Kafka. */
     private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "false",
@@ -194,7 +191,7 @@ public final class Brokers {
     /** Kills the nodes first, so that their own load doesn't count. */
     boolean isComputerBusy() {
         programs.values().forEach(JudgedNode::kill);
-        return DoubleStream.generate(Patience::shareOfCore).limit(LOAD_SAMPLES).average().orElseThrow() < BUSY_BELOW_SHARE;
+        return Examination.isBusy();
     }
 
     private boolean hasMajority() {

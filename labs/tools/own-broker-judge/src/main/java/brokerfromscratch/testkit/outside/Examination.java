@@ -247,7 +247,7 @@ final class Examination {
     }
 
     /** Returns true if other programs keep the computer busy, because {@link Patience} then extends a wait. No node may run. */
-    private static boolean isBusy() {
+    static boolean isBusy() {
         var began = System.nanoTime();
         Patience.atMost(Duration.ofSeconds(3), () -> false);
         return System.nanoTime() - began > Duration.ofMillis(4_500).toNanos();
