@@ -6,7 +6,12 @@ import brokerfromscratch.brokers.machine.Checkout;
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.Stop;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,6 +181,31 @@ class OwnBrokerCommandsTest {
             .doesNotContain("at ownbroker.");
         assertThat(jshell(1, "33", "topic(\"t\")\n")).contains("stopped at findEntries", "lab jshell 33 --finished")
             .doesNotContain("at ownbroker.", "cluster(1)");
+    }
+
+    @Test
+    @DisplayName("a bare lab check without a terminal gives a program the results that release 10 gave it")
+    void bareCheck() throws IOException {
+        var home = root.resolve("labs/31-38-own-broker");
+        Folders.copy(Checkout.root().resolve("labs/31-38-own-broker/src/test"), home.resolve("src/test"));
+        Folders.fill(sources, OURS.programAfter(32, 3));
+        var project = Course.of(new Repository(root)).ownBroker();
+        project.save(project.record().at(new Stop(32, 3), project.ours().changes().latest()).withPace(Pace.TASKS));
+
+        lab(0, "check");
+
+        var results = new ObjectMapper().readTree(home.resolve("target/lab/results.json").toFile());
+        assertHasAll(results, new ObjectMapper().readTree(getClass().getResourceAsStream("/results-of-release-10.json")));
+    }
+
+    private static void assertHasAll(JsonNode results, JsonNode sample) {
+        sample.fieldNames().forEachRemaining(key -> {
+            if (sample.get(key).isObject()) {
+                assertHasAll(results.path(key), sample.get(key));
+            } else {
+                assertThat(results.path(key)).as(key).hasToString(sample.get(key).toString());
+            }
+        });
     }
 
     private void replace(String name, String regex, String replacement) throws IOException {

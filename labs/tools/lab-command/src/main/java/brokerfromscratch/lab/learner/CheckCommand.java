@@ -45,7 +45,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "check", description = {
     "Checks your code for a lab. It shows the first failing check, one line per step, and which requirements are met.",
-    "In labs 32 to 38, the earlier labs' checks follow the moment. Task by task, leave out NN to check only your lab.",
+    "In labs 32 to 38, the earlier labs' checks follow the moment.",
+    "Task by task and at a terminal, leave out NN to check only your lab.",
     "The exit code is 0 if all core steps are green and no moment has failed, 1 if not, 2 after a usage error,",
     "and 3 if there is no result, for example because the computer is busy.",
     "Examples: ./lab check 02, ./lab check 02 3, ./lab check 02 --all, ./lab check --mine"})
@@ -113,7 +114,9 @@ public final class CheckCommand implements Callable<Integer> {
                 terminal.say("Your project has the code up to step %d, so this checks only that step.", last);
                 step = last;
             });
-            var whole = (route.isPresent() && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
+            // A program reads results.json, and expects every check to have run.
+            var keepsWaitShort = route.isPresent() && terminal.isInteractive();
+            var whole = (keepsWaitShort && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, context.progress().lab(lab.lab()));
             var live = listener(context, lab, engine);
