@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -66,13 +67,19 @@ public final class CheckEngine implements AutoCloseable {
 
     /** @param listener receives events on this thread */
     public LabReport check(CheckJob job, JobListener listener) {
+        return checkRest(job, List.of(), listener);
+    }
+
+    /** @param passed the checks that have just passed on the same sources. They are in the report, but don't run again */
+    public LabReport checkRest(CheckJob job, List<CheckResult> passed, JobListener listener) {
         try (var alone = WorkLock.on(job.work())) {
-            return checkAlone(job, listener);
+            return checkAlone(job, passed, listener);
         }
     }
 
-    private LabReport checkAlone(CheckJob job, JobListener listener) {
+    private LabReport checkAlone(CheckJob job, List<CheckResult> passed, JobListener listener) {
         var progress = new JobProgress(job, job.judge().limitMs(limitMs), listener);
+        progress.takeOver(passed);
         while (!progress.isOver()) {
             var running = take(job, listener);
             begin(running);

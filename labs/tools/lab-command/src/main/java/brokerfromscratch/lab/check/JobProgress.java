@@ -44,6 +44,11 @@ final class JobProgress {
         this.listener = listener;
     }
 
+    /** Enters the results of checks that needn't run again. */
+    void takeOver(List<CheckResult> results) {
+        results.forEach(check -> checks.put(check.name(), check));
+    }
+
     boolean isOver() {
         return isOver;
     }

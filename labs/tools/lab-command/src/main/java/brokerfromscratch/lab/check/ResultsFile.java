@@ -16,7 +16,7 @@ import java.util.Map;
 /** Writes {@code results.json}, which is for programs. RESULTS.md in labs/tools/lab-command describes it. */
 public final class ResultsFile {
     private static final int SCHEMA = 1;
-    private static final String NAME = "results.json";
+    static final String NAME = "results.json";
 
     private ResultsFile() {}
 
@@ -56,7 +56,7 @@ public final class ResultsFile {
     public static Map<String, Object> content(LabReport report) {
         var problem = report.problem();
         var requirements = report.checks().stream().filter(check -> !check.isReview()).toList();
-        return object("schema", SCHEMA, "lab", report.lab().lab(), "name", report.lab().name(),
+        return object("schema", SCHEMA, "lab", report.lab().lab(), "name", report.lab().name(), "sources", report.sources(),
             "problem", problem == null ? null : object("kind", word(problem.kind()), "lines", problem.lines()),
             "coreGreen", report.isCoreGreen(), "momentGreen", report.isMomentGreen(),
             "points", points(requirements), "maxPoints", requirements.size(), "seconds", rounded(report.seconds()),

@@ -9,6 +9,7 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.LastRun;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
@@ -34,6 +35,7 @@ import brokerfromscratch.lab.tasks.TaskStartText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -117,10 +119,11 @@ public final class CheckCommand implements Callable<Integer> {
             // A program reads results.json, and expects every check to have run.
             var keepsWaitShort = route.isPresent() && terminal.isInteractive();
             var whole = (keepsWaitShort && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
+            var passed = keepsWaitShort ? justPassed(whole, terminal) : List.<CheckResult>of();
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, context.progress().lab(lab.lab()));
             var live = listener(context, lab, engine);
-            var report = engine.check(job, live);
+            var report = engine.checkRest(job, passed, live);
             ResultsFile.write(report, job.work());
             live.sayReport(report, job.sources(), all, step != null);
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
@@ -129,6 +132,16 @@ public final class CheckCommand implements Callable<Integer> {
             live.conclude(report, isGreen(report));
             return isGreen(report) ? 0 : ResultsFile.isFor(report) ? 1 : NotJudged.EXIT_CODE;
         }
+    }
+
+    /** Returns the checks that a plain {@code lab check NN} needn't repeat, and says so. */
+    private List<CheckResult> justPassed(CheckJob job, Terminal terminal) {
+        var isPlain = typed != null && step == null && seed == null && !all;
+        var passed = isPlain ? LastRun.passedAlone(job) : List.<CheckResult>of();
+        if (!passed.isEmpty()) {
+            terminal.say("Lab %s has just passed with this code, so only the earlier labs are left.", job.lab().lab());
+        }
+        return passed;
     }
 
     private int examine(Repository repository, Terminal terminal) throws IOException, InterruptedException {

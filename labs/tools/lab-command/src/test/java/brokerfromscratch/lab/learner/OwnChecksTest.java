@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.LastRun;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.check.Status;
@@ -114,6 +117,26 @@ class OwnChecksTest {
         assertThat(course.firstScreen()).containsSubsequence("example", "lab jshell 32", "Now let Kafka's own clients");
 
         assertThat(check(32, Status.NOT_RUN)).contains("Get your next task").doesNotContain("example");
+    }
+
+    @Test
+    @DisplayName("needn't run again in the full run, unless that has run since, or the code has changed")
+    void notRepeated() throws IOException {
+        var job = Course.of(course.repository()).ownBrokerLab(38).check();
+        writeResults(job, Status.PASSED);
+        assertThat(LastRun.passedAlone(job)).isEmpty();
+
+        writeResults(job, Status.NOT_RUN);
+        assertThat(LastRun.passedAlone(job)).extracting(CheckResult::step).containsExactly(1, 2, 3, 0);
+        assertThat(LastRun.passedAlone(Course.of(course.repository()).ownBrokerLab(37).check())).isEmpty();
+
+        Folders.write(job.sources().resolve("ownbroker/Added.java"), "class Added {}");
+        assertThat(LastRun.passedAlone(job)).isEmpty();
+    }
+
+    private void writeResults(CheckJob job, Status ofEarlierLabs) {
+        var checks = report(38, ofEarlierLabs).checks();
+        ResultsFile.write(new LabReport(job.lab(), job.judge(), null, checks, 1, Fingerprint.of(job.sources())), job.work());
     }
 
     /** Gives the project all code up to this step, with our answers. */
