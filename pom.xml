@@ -100,6 +100,7 @@
     <junit.version>6.1.3</junit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <assertj.version>3.27.7</assertj.version>
+    <byte-buddy.version>1.18.3</byte-buddy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <archunit.version>1.5.0</archunit.version>
     <pcollections.version>4.0.2</pcollections.version>

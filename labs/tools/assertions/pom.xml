@@ -24,7 +24,13 @@
       <artifactId>junit-platform-launcher</artifactId>
     </dependency>
     <dependency>
-      <!-- for the authors of checks; it also brings Byte Buddy, with which `forced` rewrites classes -->
+      <!-- `forced` and `random` rewrite classes with the ASM in it -->
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy</artifactId>
+      <version>${byte-buddy.version}</version>
+    </dependency>
+    <dependency>
+      <!-- for the authors of checks -->
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>compile</scope>

@@ -60,6 +60,12 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
+      <!-- for `calls`, and for the small broker's quick tests under `lab check` -->
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy</artifactId>
+      <version>${byte-buddy.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>compile</scope>
