@@ -6,8 +6,10 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.LastRun;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
@@ -20,9 +22,11 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.slips.Occasion;
+import brokerfromscratch.lab.slips.WithOurAnswers;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskHelp;
@@ -31,9 +35,11 @@ import brokerfromscratch.lab.tasks.TaskStartText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,7 +47,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "check", description = {
     "Checks your code for a lab. It shows the first failing check, one line per step, and which requirements are met.",
-    "In labs 32 to 38, the earlier labs' checks follow the moment. Task by task, leave out NN to check only your lab.",
+    "In labs 32 to 38, the earlier labs' checks follow the moment.",
+    "Task by task and at a terminal, leave out NN to check only your lab.",
     "The exit code is 0 if all core steps are green and no moment has failed, 1 if not, 2 after a usage error,",
     "and 3 if there is no result, for example because the computer is busy.",
     "Examples: ./lab check 02, ./lab check 02 3, ./lab check 02 --all, ./lab check --mine"})
@@ -109,11 +116,14 @@ public final class CheckCommand implements Callable<Integer> {
                 terminal.say("Your project has the code up to step %d, so this checks only that step.", last);
                 step = last;
             });
-            var whole = (route.isPresent() && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
+            // A program reads results.json, and expects every check to have run.
+            var keepsWaitShort = route.isPresent() && terminal.isInteractive();
+            var whole = (keepsWaitShort && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
+            var passed = keepsWaitShort ? justPassed(whole, terminal) : List.<CheckResult>of();
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, context.progress().lab(lab.lab()));
-            var live = listener(context, lab);
-            var report = engine.check(job, live);
+            var live = listener(context, lab, engine);
+            var report = engine.checkRest(job, passed, live);
             ResultsFile.write(report, job.work());
             live.sayReport(report, job.sources(), all, step != null);
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
@@ -127,6 +137,16 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
+    /** Returns the checks that a plain {@code lab check NN} needn't repeat, and says so. */
+    private List<CheckResult> justPassed(CheckJob job, Terminal terminal) {
+        var isPlain = typed != null && step == null && seed == null && !all;
+        var passed = isPlain ? LastRun.passedAlone(job) : List.<CheckResult>of();
+        if (!passed.isEmpty()) {
+            terminal.say("Lab %s has just passed with this code, so only the earlier labs are left.", job.lab().lab());
+        }
+        return passed;
+    }
+
     private int examine(Repository repository, Terminal terminal) throws IOException, InterruptedException {
         var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
         if (!exam || !lab.lab().equals(ExamRun.LAB) || step != null || mine || seed != null && schedule != null) {
@@ -136,7 +156,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (exitCode == 0 && schedule == null && sources == null) {
             ProgressUpdate.examinationPassed(LearnerContext.at(repository, terminal));
         } else if (exitCode == 1 && Files.exists(ExamRun.printedIn(lab.home()))) {
-            sayDifferences(lab, Occasion.Kind.FAILED_CHECK, "", terminal);
+            sayDifferences(lab, Occasion.Kind.FAILED_CHECK, "", () -> WithOurAnswers.UNKNOWN, terminal);
         }
         return exitCode;
     }
@@ -160,14 +180,18 @@ public final class CheckCommand implements Callable<Integer> {
         }
         try (var tests = new RulesRun(repository, job, lab::pieces)) {
             var passed = CompletableFuture.supplyAsync(() -> isOfProject() ? Passed.of(context) : null);    // beside the tests
-            var report = tasks == null ? tests.ofLab(job.sources(), number) : tests.ofTasks(job.sources(), tasks);
+            OurAnswersTrial.Tests<RulesReport> chosenTests =
+                folder -> tasks == null ? tests.ofLab(folder, number) : tests.ofTasks(folder, tasks);
+            var report = chosenTests.on(job.sources());
             report.lines().forEach(line -> terminal.say("%s", line));
             if (isOfProject()) {
                 TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.join().project())).forEach(terminal::say);
             }
             if (!report.compiles() || report.has(Verdict.Kind.FAILED)) {
+                Supplier<WithOurAnswers> trial =
+                    () -> isOfProject() ? new OurAnswersTrial(lab).ofQuickTests(report, chosenTests) : WithOurAnswers.UNKNOWN;
                 sayDifferences(lab, report.compiles() ? Occasion.Kind.FAILED_RULE : Occasion.Kind.COMPILE_ERROR,
-                    report.failures(), terminal);
+                    report.failures(), trial, terminal);
             }
             if (isOfProject()) {
                 passed.join().note(report);
@@ -185,10 +209,11 @@ public final class CheckCommand implements Callable<Integer> {
         return sources == null && command == null;
     }
 
-    private void sayDifferences(CourseLab lab, Occasion.Kind kind, String failure, Terminal terminal) {
+    private void sayDifferences(CourseLab lab, Occasion.Kind kind, String failure, Supplier<WithOurAnswers> trial,
+            Terminal terminal) {
         if (command == null && lab instanceof OwnBrokerLab own) {
             var scope = step == null || kind == Occasion.Kind.COMPILE_ERROR ? Occasion.WHOLE_LAB : step;
-            own.differences(jobFor(lab).sources(), kind, scope, failure).forEach(line -> terminal.say("%s", line));
+            own.differences(jobFor(lab).sources(), kind, scope, failure, trial).forEach(line -> terminal.say("%s", line));
         }
     }
 
@@ -220,9 +245,19 @@ public final class CheckCommand implements Callable<Integer> {
         return step == null ? report.isCoreGreen() && !report.isMomentRed() : report.problem() == null && report.isGreen(step);
     }
 
-    private LiveProgress listener(LearnerContext context, CourseLab lab) {
+    private LiveProgress listener(LearnerContext context, CourseLab lab, CheckEngine engine) {
         var terminal = context.terminal();
         return new LiveProgress(context, lab, sources == null) {
+            @Override
+            WithOurAnswers withOurAnswers(OwnBrokerLab own, CheckResult failed) {
+                if (!isOfProject() || !context.hasPace(Pace.TASKS)) {
+                    return WithOurAnswers.UNKNOWN;
+                }
+                terminal.say("");
+                terminal.say("You've edited given code, so this check runs again on a copy with our answers ...");
+                return new OurAnswersTrial(own).ofCheck(failed, engine);
+            }
+
             @Override
             public void momentBegins(LabReport soFar) {
                 var lines = ReportText.beforeMoment(soFar, lab.home(), terminal.showsBlocks());
