@@ -5,11 +5,13 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A file, class or member, with the comments above it and at the end of its last line. Parts are compared by identity. */
 final class Part {
@@ -35,8 +37,9 @@ final class Part {
 
     /** Returns the counterpart of each part that has one. The closest matches are paired first, and no part is used twice. */
     static Map<Part, Part> pair(List<Part> parts, List<Part> others) {
-        var pairs = new HashMap<Part, Part>();
+        var pairs = pairBlocks(parts, others);
         var free = new ArrayList<>(others);
+        free.removeAll(pairs.values());
         for (var key : List.<Function<Part, Object>>of(Part::code, Part::signature, Part::nameAndArity, Part::name)) {
             for (var part : parts.stream().filter(each -> !pairs.containsKey(each)).toList()) {
                 var wanted = key.apply(part);
@@ -46,6 +49,29 @@ final class Part {
             }
         }
         return pairs;
+    }
+
+    /** Initializer blocks have no names, so those that are most alike belong together. */
+    private static Map<Part, Part> pairBlocks(List<Part> parts, List<Part> others) {
+        var candidates = blocksOf(parts).flatMap(block -> blocksOf(others).map(other -> Map.entry(block, other)))
+            .sorted(Comparator.comparingLong(both -> -both.getKey().likenessTo(both.getValue()))).toList();
+        var pairs = new HashMap<Part, Part>();
+        for (var both : candidates) {
+            if (!pairs.containsValue(both.getValue())) {
+                pairs.putIfAbsent(both.getKey(), both.getValue());
+            }
+        }
+        return pairs;
+    }
+
+    private static Stream<Part> blocksOf(List<Part> parts) {
+        return parts.stream().filter(part -> part.kind == Kind.INITIALIZER);
+    }
+
+    /** Counts the statements and the words that both have. */
+    private long likenessTo(Part other) {
+        return Statement.keysOf(statements()).stream().filter(Statement.keysOf(other.statements())::contains).count()
+            + words().stream().filter(other.words()::contains).count();
     }
 
     /** Returns the offset at which the blanks before a token begin. */

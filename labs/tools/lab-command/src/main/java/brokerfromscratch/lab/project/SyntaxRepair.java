@@ -4,6 +4,7 @@ import brokerfromscratch.lab.pieces.ParsedFile;
 import brokerfromscratch.lab.pieces.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 record SyntaxRepair(ParsedFile rest, int errorLine, List<Statement> dropped) {
     /** The start of a line that is indented once and follows a blank line, or the last brace of the file. */
     private static final Pattern BOUNDARY = Pattern.compile("(?<=\n\n)(?=( {2}| {4}|\t)[^\\s}])|(?=}\\s*\\z)");
+    private static final Pattern END_OF_CLASS = Pattern.compile("(?m)^}");
 
     /** Returns true if a text can be parsed as the body of a class. */
     static boolean isMembers(String text) {
@@ -23,6 +25,26 @@ record SyntaxRepair(ParsedFile rest, int errorLine, List<Statement> dropped) {
     }
 
     static SyntaxRepair of(ParsedFile broken) {
+        return afterLastBrace(broken.text()).orElseGet(() -> withinClass(broken));
+    }
+
+    /** Finds a member that was pasted below the end of its class. The member above it isn't at fault. */
+    private static Optional<SyntaxRepair> afterLastBrace(String text) {
+        for (int end : END_OF_CLASS.matcher(text).results().map(MatchResult::end).toList()) {
+            var below = Token.allIn(text).stream().filter(token -> token.start() >= end).toList();
+            if (Token.wordsOf(below).isEmpty() || !isMembers(text.substring(end))) {
+                continue;
+            }
+            var above = ParsedFile.of(text.substring(0, end) + "\n");
+            if (above.errorLine() == 0) {
+                var pasted = Statement.in(text, below);
+                return Optional.of(new SyntaxRepair(above, Place.of("", text, pasted.get(0).firstCode()).line(), pasted));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static SyntaxRepair withinClass(ParsedFile broken) {
         var text = broken.text();
         var starts = BOUNDARY.matcher(text).results().map(MatchResult::start).toList();
         var candidates = new ArrayList<String>();

@@ -249,6 +249,44 @@ class MoveTest {
     }
 
     @Test
+    @DisplayName("gets our new lines in our static block, not in one of the reader's")
+    void staticBlock() {
+        begin(31, 3);
+        edit("ownbroker/Versions.java", "static {", "static { System.gc(); }\n\n    static {");
+        edit("ownbroker/Versions.java", "METADATA, 8", "METADATA, 7");
+
+        forward(new Stop(32, 1), List.of());
+
+        assertThat(files.get("ownbroker/Versions.java")).containsSubsequence("static { System.gc(); }", "METADATA, 7", "PRODUCE");
+    }
+
+    @Test
+    @DisplayName("blames a method that was pasted after the last brace, and not the member above it")
+    void afterLastBrace() {
+        answerValidate("return Errors.NONE;");
+        var expected = files.get(TOPICS);
+        files.put(TOPICS, expected + "int pasted() {\n    return 1;\n}\n");
+
+        assertThat(project(here).syntaxErrors().get(TOPICS).text()).isEqualTo("int pasted() {");
+        assertThat(move(here, false, true).files().get(TOPICS)).isEqualTo(expected);
+    }
+
+    @Test
+    @DisplayName("gets the pieces that a newer release has added to its step, and keeps the reader's edits")
+    void grownStep() {
+        begin(38, 3);
+        files = OURS.programAfter(OURS.named(38, "dissolve-on-follower"));
+        edit("ownbroker/Journal.java", "findEntries();", "findEntries();\nSystem.gc();");
+        var project = new ReaderProject(code, files, ProjectRecord.NONE.at(here, 11), true);
+
+        var move = new Move(project, new Move.Plan(here, List.of(), List.of(), false, false, List.of()), analysis);
+
+        assertThat(project.isFromBeforeRecords()).isFalse();
+        assertThat(move.causedError()).isEmpty();
+        assertThat(move.files().get("ownbroker/Journal.java")).contains("System.gc();", "refuseIfWrittenAlone(folder);");
+    }
+
+    @Test
     @DisplayName("keeps an answer below a method that lacks a brace")
     void missingBrace() {
         answerValidate("return Errors.NONE; // mine");
