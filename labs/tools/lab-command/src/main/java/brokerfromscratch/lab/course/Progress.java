@@ -314,8 +314,14 @@ public final class Progress {
     }
 
     private void change(Consumer<Saved> change) {
-        var place = read();
-        change.accept(place);
+        synchronized (Progress.class) {                     // lab watch saves from two threads
+            var place = read();
+            change.accept(place);
+            write(place);
+        }
+    }
+
+    private void write(Saved place) {
         try {
             Files.createDirectories(file.getParent());
             var fresh = file.resolveSibling("progress." + ProcessHandle.current().pid() + ".new");

@@ -15,8 +15,9 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.FullScreen;
+import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +30,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,22 +53,35 @@ public final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var context = LearnerContext.ofThisCommand();
+        Optional.ofNullable(typed).or(context.progress()::current).filter(any -> command == null)
+            .flatMap(name -> ProjectCheck.before(context.lab(name), context)).ifPresent(Mishap::refuse);
         var route = typed == null ? TaskRoute.current(context) : TaskRoute.through(context.lab(typed), context);
         var opening = command == null && route.isPresent() ? bringTask(route.get(), context) : List.<String>of();
         var lab = Optional.of(context.lab(typed));
         for (var isNew = false; lab.isPresent(); isNew = true) {
+            var project = new WatchedProject(context, lab.get(),
+                TaskRoute.through(lab.get(), context).filter(any -> command == null));
             try (var engine = CheckEngine.open(context.repository())) {
                 Runtime.getRuntime().addShutdownHook(new Thread(engine::abandon, "ending"));
                 engine.keepSpare();
-                lab = watch(lab.get(), isNew, opening, engine, context);
+                lab = watch(lab.get(), isNew, opening, project, engine, context);
             }
             if (lab.isPresent() && command == null && TaskRoute.through(lab.get(), context).isPresent()) {
                 typed = null;
-                opening = bringTask(TaskRoute.through(lab.get(), context).get(), context);
+                var onward = TaskRoute.through(lab.get(), context).get();
+                opening = project.hasChangedLab() ? follow(onward, context) : bringTask(onward, context);
                 lab = Optional.of(context.lab(null));
             }
         }
         return 0;
+    }
+
+    /** The project has moved without this command, so it changes no file. Returns what it has printed. */
+    private static List<String> follow(TaskRoute route, LearnerContext context) {
+        context.progress().started(String.valueOf(route.here().lab()));
+        var line = "Your project is now at step %s.".formatted(route.here());
+        context.terminal().say("%n%s", line);
+        return List.of(line);
     }
 
     /** Does what {@code lab start} does, if the learner is ready for the next task. Returns what that has printed. */
@@ -96,8 +109,8 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     /** Returns the lab that the learner wants next. Task by task, that can be the same one. */
-    private Optional<CourseLab> watch(CourseLab lab, boolean isNew, List<String> opening, CheckEngine engine,
-            LearnerContext context) throws IOException, InterruptedException {
+    private Optional<CourseLab> watch(CourseLab lab, boolean isNew, List<String> opening, WatchedProject project,
+            CheckEngine engine, LearnerContext context) throws IOException, InterruptedException {
         command = lab instanceof OwnBrokerLab || !isNew ? command : null;
         var route = TaskRoute.through(lab, context).filter(any -> command == null);
         if (isNew && route.isEmpty()) {
@@ -113,7 +126,7 @@ public final class WatchCommand implements Callable<Integer> {
         try (var quickTests = new QuickTests(lab, command, context)) {
             Runtime.getRuntime().addShutdownHook(new Thread(quickTests::close, "ending"));
             if (screen.isEmpty()) {
-                return print(lab, jobs, quickTests, engine, context);
+                return print(lab, jobs, quickTests, project, engine, context);
             }
             try (var open = screen.get()) {
                 if (route.isPresent() && !opening.isEmpty()) {
@@ -121,7 +134,7 @@ public final class WatchCommand implements Callable<Integer> {
                 } else if (isNew) {
                     state.chapter(false);
                 }
-                new WatchSession(engine, lab, state, quickTests).run(open, jobs);
+                new WatchSession(engine, lab, state, quickTests, project).run(open, jobs);
             }
         }
         if (state.nextLab().isEmpty() && context.progress().current().equals(Optional.of(lab.lab()))) {
@@ -130,16 +143,20 @@ public final class WatchCommand implements Callable<Integer> {
         return state.nextLab();
     }
 
-    /** Prints each report. It returns only if {@code lab start} has taken the project on to another lab. */
-    private Optional<CourseLab> print(CourseLab lab, Supplier<CheckJob> jobs, QuickTests quickTests, CheckEngine engine,
-            LearnerContext context) throws InterruptedException {
+    /** Prints each report. It returns only if Git or {@code lab start} has taken the project on to another lab. */
+    private Optional<CourseLab> print(CourseLab lab, Supplier<CheckJob> jobs, QuickTests quickTests, WatchedProject project,
+            CheckEngine engine, LearnerContext context) throws InterruptedException {
         var terminal = context.terminal();
         var route = TaskRoute.through(lab, context).filter(each -> command == null && each.stepIn(lab.lab()).isPresent());
-        BooleanSupplier isLeft = () -> route.filter(each -> each.stepIn(lab.lab()).isEmpty()).isPresent();
         var live = new LiveProgress(context, lab, true) {
             @Override
             public boolean wantsChecks() {
-                var report = isLeft.getAsBoolean() ? Optional.<RulesReport>empty() : quickTests.run();
+                var mishap = project.look();
+                mishap.ifPresent(found -> terminal.say("%n%s  Nothing was tested%n%s", now(), found.text()));
+                if (mishap.isPresent() || project.hasChangedLab()) {
+                    return false;
+                }
+                var report = quickTests.run();
                 report.ifPresent(quick -> {
                     terminal.say("%n%s  The quick tests", now());
                     quick.lines().forEach(line -> terminal.say("%s", line));
@@ -147,16 +164,16 @@ public final class WatchCommand implements Callable<Integer> {
                     route.filter(each -> each.canGoOn() || quick.exitCode() == 0)
                         .flatMap(each -> each.canGoOn() ? each.advice() : each.example().inWords()).ifPresent(terminal::say);
                 });
-                return !isLeft.getAsBoolean() && report.filter(quickTests::saysAll).isEmpty();
+                return report.filter(quickTests::saysAll).isEmpty();
             }
         };
         var watch = new Watch(engine, jobs, live, result -> show(result, lab, live, terminal));
         terminal.say("Checking %s whenever you save. In a second terminal: %s. Ctrl-C stops this.", lab.folder(),
             route.isPresent() ? LearnerContext.type("hint") : LearnerContext.type("hint", lab.lab()));
-        while (!isLeft.getAsBoolean()) {
+        while (!project.hasChangedLab()) {
             next(watch, terminal);
         }
-        return Optional.of(context.lab(null));
+        return Optional.of(lab);
     }
 
     private static void next(Watch watch, Terminal terminal) throws InterruptedException {

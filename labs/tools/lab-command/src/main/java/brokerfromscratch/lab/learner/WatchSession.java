@@ -27,8 +27,10 @@ final class WatchSession implements JobListener {
     private final WatchState state;
     private final CourseLab lab;
     private final QuickTests quickTests;
+    private final WatchedProject project;
 
-    WatchSession(CheckEngine engine, CourseLab lab, WatchState state, QuickTests quickTests) {
+    WatchSession(CheckEngine engine, CourseLab lab, WatchState state, QuickTests quickTests, WatchedProject project) {
+        this.project = project;
         this.quickTests = quickTests;
         this.engine = engine;
         this.lab = lab;
@@ -96,6 +98,15 @@ final class WatchSession implements JobListener {
 
     @Override
     public boolean wantsChecks() {
+        var mishap = project.look();
+        events.add(() -> state.looked(mishap));
+        if (mishap.isPresent()) {
+            return false;
+        }
+        if (project.hasChangedLab()) {
+            events.add(state::followProject);
+            return false;
+        }
         var report = quickTests.run();
         var isAll = report.filter(quickTests::saysAll).isPresent();
         events.add(() -> state.quickTested(report.orElse(null), isAll));

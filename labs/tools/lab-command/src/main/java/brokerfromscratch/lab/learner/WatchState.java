@@ -21,6 +21,7 @@ import brokerfromscratch.lab.screen.Standing;
 import brokerfromscratch.lab.screen.WatchScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
@@ -50,6 +51,7 @@ final class WatchState {
     private String status = "";
     private String answer;                  // takes the place of the status until the next key or result; null for none
     private Page page;                      // null while the main screen is shown
+    private Page mishap;                    // hides everything else until the learner has sorted it out; null for none
     private boolean isBeforeMoment;         // the next result completes the last one, and has the same wins
     private boolean isOver;
     private String nextLab;                 // null unless the learner has asked for it
@@ -67,6 +69,9 @@ final class WatchState {
     }
 
     List<Line> lines(Window window) {
+        if (mishap != null) {
+            return mishap.lines(window, "This goes on as soon as you've fixed it.");
+        }
         var shown = answer == null ? status : answer;
         if (page != null) {
             return page.lines(window, shown);
@@ -119,6 +124,16 @@ final class WatchState {
     void tell(String status) {
         this.status = status;
         answer = null;
+    }
+
+    void looked(Optional<Mishap> found) {
+        mishap = found.map(each -> new Page("Nothing was tested", each.lines(), 0)).orElse(null);
+    }
+
+    /** Ends this screen, so that the command opens the lab which the project is in now. */
+    void followProject() {
+        nextLab = lab.lab();
+        isOver = true;
     }
 
     void notJudged(String why) {
@@ -190,6 +205,10 @@ final class WatchState {
     // ---- keys ----
 
     void press(int key, Window window, MomentProcess moment) throws IOException {
+        if (mishap != null) {
+            isOver = key == 'q' || key == FullScreen.CTRL_C;
+            return;
+        }
         answer = key == FullScreen.NONE ? answer : null;
         switch (key) {
             case 'h' -> hint();
@@ -307,6 +326,7 @@ final class WatchState {
     }
 
     private void next() {
+        route().ifPresent(any -> TaskRoute.followProject(context));     // a pull may have finished the lab
         var advice = route().flatMap(TaskRoute::advice);
         if (advice.isPresent()) {
             isOver = canGoOn();

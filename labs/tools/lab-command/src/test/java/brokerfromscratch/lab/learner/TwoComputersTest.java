@@ -11,6 +11,7 @@ import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
@@ -111,6 +112,21 @@ class TwoComputersTest {
 
         assertThatThrownBy(() -> start("32")).hasMessageContainingAll("Topics.validate", "set aside", "start 32 --ours");
         assertThat(start("31", "3")).contains("set aside", "write   Topics.validate");
+    }
+
+    @Test
+    @DisplayName("takes a running watch to its lab, once a conflict is resolved")
+    void watched() throws Exception {
+        var watched = new WatchedProject(context, context.lab("31"), TaskRoute.current(context));
+        start("32");
+        var resolved = Files.readString(topics);
+
+        Files.writeString(topics, "<<<<<<< HEAD\n" + resolved);
+        assertThat(watched.look()).map(Mishap::kind).contains(Mishap.Kind.CONFLICT);
+        assertThat(watched.hasChangedLab()).isFalse();
+
+        Files.writeString(topics, resolved);
+        assertThat(watched.hasChangedLab()).isTrue();
     }
 
     private void changeComputer() throws IOException {
