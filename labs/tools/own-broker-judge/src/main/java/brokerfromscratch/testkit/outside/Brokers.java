@@ -28,6 +28,7 @@ public final class Brokers {
     private static final Duration TIME_TO_END = Duration.ofMillis(500);
     private static final Duration TIME_TO_REPORT = Duration.ofMillis(300);
     private static final int OUTPUT_LINES = 9;
+    private static final int MOST_LEADERS_REPLACED = 2;
 
     /** A learner's program needs none of these settings. They let the same checks pass on mini-broker and on Apache Kafka. */
     private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "false",
@@ -184,8 +185,11 @@ public final class Brokers {
         if (!hasChanged || openStub().isPresent() || programs.values().stream().anyMatch(JudgedNode::hasEnded)) {
             return false;
         }
-        // A node that the check has left alone is right to keep holding elections.
-        return !hasMajority() || Patience.atMost(Elections.STEADY.multipliedBy(2), () -> elections.haveEnded(awake()));
+        if (!hasMajority()) {
+            // The last node is right to keep holding elections now, so only the earlier ones tell.
+            return elections.leadersReplaced() <= MOST_LEADERS_REPLACED;
+        }
+        return Patience.atMost(Elections.STEADY.multipliedBy(2), () -> elections.haveEnded(awake()));
     }
 
     /** Kills the nodes first, so that their own load doesn't count. */

@@ -43,7 +43,12 @@ final class Elections {
 
     /** Returns true if a leader has lost its office, although the check left it and its majority alone. */
     synchronized boolean hadUnplannedChange() {
-        return !termsEndedByCheck.containsAll(leaderByTerm.headMap(newestTerm).keySet()) || mayHaveHadUnnamedLeader();
+        return leadersReplaced() > 0 || mayHaveHadUnnamedLeader();
+    }
+
+    /** Counts only the leaders that some node has named, and that the check has left alone. */
+    synchronized long leadersReplaced() {
+        return leaderByTerm.headMap(newestTerm).keySet().stream().filter(term -> !termsEndedByCheck.contains(term)).count();
     }
 
     /**

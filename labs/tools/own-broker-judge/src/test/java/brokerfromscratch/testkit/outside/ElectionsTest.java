@@ -58,6 +58,7 @@ class ElectionsTest {
             allReport(term, 1, term * 2_000);
             assertThat(elections.haveEnded(ALL)).isFalse();
         }
+        assertThat(elections.leadersReplaced()).isEqualTo(9);
         elections.reported(1, new Elections.Report(10, 1, 24_000));
         assertThat(elections.haveEnded(ALL)).isFalse();
 
