@@ -99,7 +99,6 @@ final class Quorum {
             throw new Refusal("three nodes need a leader, and they report one from lab 36 on. Until then, use cluster(1).");
         }
         if (Wait.quietly(ELECTION_LIMIT, () -> Wait.unless(noteAgreement(), "the election of a leader")).isPresent()) {
-            OwnBroker.watcher().requireNoStub();
             throw new Refusal("the nodes have not agreed on a running leader within %d s; see quorum() and %s"
                 .formatted(ELECTION_LIMIT.toSeconds(), OwnBroker.isInUse() ? "output()" : "trace(\"Vote\")")
                 + OwnBroker.early().remedy());
@@ -114,6 +113,9 @@ final class Quorum {
             var following = views.stream().filter(view -> view.leader() == leader).map(View::node).toList();
             return reached.size() > 1 && following.containsAll(reached);
         });
+        if (agreed.isEmpty()) {
+            OwnBroker.watcher().requireNoStub();
+        }
         OwnBroker.early().writeIfStuck();
         agreed.ifPresent(leader -> lastLeader = leader);
         return agreed.isPresent();
