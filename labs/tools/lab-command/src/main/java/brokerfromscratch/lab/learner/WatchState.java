@@ -51,7 +51,7 @@ final class WatchState {
     private String status = "";
     private String answer;                  // takes the place of the status until the next key or result; null for none
     private Page page;                      // null while the main screen is shown
-    private Page mishap;                    // hides everything else until the learner has sorted it out; null for none
+    private Page mishap;                    // replaces the main screen until the learner has sorted it out; null for none
     private boolean isBeforeMoment;         // the next result completes the last one, and has the same wins
     private boolean isOver;
     private String nextLab;                 // null unless the learner has asked for it
@@ -69,12 +69,12 @@ final class WatchState {
     }
 
     List<Line> lines(Window window) {
-        if (mishap != null) {
-            return mishap.lines(window, "This goes on as soon as you've fixed it.");
-        }
         var shown = answer == null ? status : answer;
         if (page != null) {
             return page.lines(window, shown);
+        }
+        if (mishap != null) {
+            return mishap.lines(window, "The tests go on as soon as you've fixed this.");
         }
         return showsTasks() ? WatchScreen.ofTasks(standing, quick, afterTasks(), shown, window)
             : WatchScreen.lines(standing, differences, afterwards(), shown, window);
@@ -128,6 +128,7 @@ final class WatchState {
 
     void looked(Optional<Mishap> found) {
         mishap = found.map(each -> new Page("Nothing was tested", each.lines(), 0)).orElse(null);
+        page = found.isPresent() ? null : page;
     }
 
     /** Ends this screen, so that the command opens the lab which the project is in now. */
@@ -205,10 +206,6 @@ final class WatchState {
     // ---- keys ----
 
     void press(int key, Window window, MomentProcess moment) throws IOException {
-        if (mishap != null) {
-            isOver = key == 'q' || key == FullScreen.CTRL_C;
-            return;
-        }
         answer = key == FullScreen.NONE ? answer : null;
         switch (key) {
             case 'h' -> hint();
@@ -326,6 +323,10 @@ final class WatchState {
     }
 
     private void next() {
+        if (mishap != null) {
+            page = null;
+            return;
+        }
         route().ifPresent(any -> TaskRoute.followProject(context));     // a pull may have finished the lab
         var advice = route().flatMap(TaskRoute::advice);
         if (advice.isPresent()) {
