@@ -120,7 +120,11 @@ public final class ReaderProject {
 
     /** Returns false if the project has nothing but code that {@code lab} gave. */
     public boolean hasOwnCode() {
-        return tasks().stream().anyMatch(this::hasWorkIn) || !LostLines.ofAll(this).isEmpty();
+        return tasks().stream().anyMatch(this::hasWorkIn) || hasCodeBesideAnswers();
+    }
+
+    public boolean hasCodeBesideAnswers() {
+        return !LostLines.ofAll(this).isEmpty();
     }
 
     /** Returns true if the project may have code from a release that didn't record what it gave. */

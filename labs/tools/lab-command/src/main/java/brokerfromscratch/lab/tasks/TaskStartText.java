@@ -102,15 +102,21 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         sayIfOutdated(context);
     }
 
-    /** Names the command that refreshes the code which an earlier release gave, if the project has any. */
+    /** Mentions code that an earlier release gave. It doesn't advise restoring that at the cost of the learner's challenges. */
     public static void sayIfOutdated(LearnerContext context) {
         var project = context.course().ownBroker().read();
-        if (!project.outdated().isEmpty()) {
-            context.terminal().say("%s", Paragraph.indented("", ("This release has changed our code in %s. You can go on with "
-                + "the old code. Restoring the given code brings the new version. It keeps your answers, but undoes other edits "
-                + "to our methods, such as challenges:").formatted(names(project.outdated()))));
-            context.terminal().say("  %s", OwnBrokerProject.restoring(project.position().step(), context.hasPace(Pace.TASKS)));
+        if (project.outdated().isEmpty()) {
+            return;
         }
+        var terminal = context.terminal();
+        var news = "This release has changed our code in %s. You can go on with the old code. "
+            .formatted(names(project.outdated()));
+        if (project.hasCodeBesideAnswers() && !project.isFromBeforeRecords()) {
+            terminal.say("%s", Paragraph.indented("", news + "CHANGELOG.md says what's new."));
+            return;
+        }
+        terminal.say("%s", Paragraph.indented("", news + "To restore all given code and keep your answers:"));
+        terminal.say("  %s", OwnBrokerProject.restoring(project.position().step(), context.hasPace(Pace.TASKS)));
     }
 
     /** Task by task, the earlier tasks about which there is nothing new to say are only counted. */
