@@ -6,7 +6,9 @@ import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Layers;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.sites.ControlPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +55,18 @@ record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinish
             case "37" -> nodes == 1 ? null : "Until lab 38, a new leader may be missing acknowledged records.";
             default -> null;
         });
+    }
+
+    /** Returns true for the book's broker from step 37.1 to step 38.1, whose followers can't replace an entry yet. */
+    boolean replicatesWithoutRepair() throws IOException {
+        var program = isFinished ? lab.oursAfter() : OwnBrokerSource.read(lab.sourceRoot());
+        var replication = program.files().get("ownbroker/Replication.java");
+        return replication != null && !replication.contains("makeRoomFor");
+    }
+
+    /** Returns the command line that chooses this lab and this many nodes. */
+    String typed(String command) {
+        return LearnerContext.type(command, lab.lab()) + (nodes == 1 ? "" : " --brokers " + nodes);
     }
 
     String inWords() {

@@ -9,6 +9,7 @@ import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesReport;
@@ -20,6 +21,7 @@ import brokerfromscratch.lab.screen.Standing;
 import brokerfromscratch.lab.screen.WatchScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
@@ -49,6 +51,7 @@ final class WatchState {
     private String status = "";
     private String answer;                  // takes the place of the status until the next key or result; null for none
     private Page page;                      // null while the main screen is shown
+    private Page mishap;                    // replaces the main screen until the learner has sorted it out; null for none
     private boolean isBeforeMoment;         // the next result completes the last one, and has the same wins
     private boolean isOver;
     private String nextLab;                 // null unless the learner has asked for it
@@ -69,6 +72,9 @@ final class WatchState {
         var shown = answer == null ? status : answer;
         if (page != null) {
             return page.lines(window, shown);
+        }
+        if (mishap != null) {
+            return mishap.lines(window, "The tests go on as soon as you've fixed this.");
         }
         return showsTasks() ? WatchScreen.ofTasks(standing, quick, afterTasks(), shown, window)
             : WatchScreen.lines(standing, differences, afterwards(), shown, window);
@@ -93,7 +99,12 @@ final class WatchState {
     }
 
     private String afterTasks() {
-        return (offerOfReasoning() + (canGoOn() ? "Press n to go on." : "")).strip();
+        return (offerOfReasoning() + example() + (canGoOn() ? "Press n to go on." : "")).strip();
+    }
+
+    private String example() {
+        return route().filter(each -> each.pending().isEmpty()).flatMap(each -> each.example().inWords())
+            .map(words -> NextStep.wrapped(words) + "\n").orElse("");
     }
 
     private String offerOfReasoning() {
@@ -113,6 +124,17 @@ final class WatchState {
     void tell(String status) {
         this.status = status;
         answer = null;
+    }
+
+    void looked(Optional<Mishap> found) {
+        mishap = found.map(each -> new Page("Nothing was tested", each.lines(), 0)).orElse(null);
+        page = found.isPresent() ? null : page;
+    }
+
+    /** Ends this screen, so that the command opens the lab which the project is in now. */
+    void followProject() {
+        nextLab = lab.lab();
+        isOver = true;
     }
 
     void notJudged(String why) {
@@ -301,6 +323,11 @@ final class WatchState {
     }
 
     private void next() {
+        if (mishap != null) {
+            page = null;
+            return;
+        }
+        route().ifPresent(any -> TaskRoute.followProject(context));     // a pull may have finished the lab
         var advice = route().flatMap(TaskRoute::advice);
         if (advice.isPresent()) {
             isOver = canGoOn();
@@ -322,7 +349,7 @@ final class WatchState {
         }
         var next = route().isPresent() ? Optional.of("your next task").filter(any -> canGoOn())
             : context.course().next(lab.lab(), context.progress()).map(number -> "lab " + context.lab(number).folder());
-        return offerOfReasoning() + next.map("Press c for the end of the chapter, and n for %s."::formatted)
+        return offerOfReasoning() + example() + next.map("Press c for the end of the chapter, and n for %s."::formatted)
             .orElseGet(() -> TaskRoute.nextStep(context).inOneLine())
             + (context.progress().lab(lab.lab()).isFinished() ? "" : "\n" + TaskRoute.NOT_DONE_YET);
     }

@@ -7,6 +7,7 @@ import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.project.Analysis;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.Move;
 import brokerfromscratch.lab.project.Pace;
@@ -46,6 +47,18 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         return String.join(System.lineSeparator(), lines);
     }
 
+    /** @param typedOrNull null if the command already had {@code --ours} */
+    String refusalToLeaveError(Analysis.CompileError error, String typedOrNull) {
+        var lines = new ArrayList<>(List.of("nothing has changed, because your project still wouldn't compile for Java 17:"));
+        lines.add("  %s at: %s".formatted(StarterFiles.simple(error.place().path()), error.place().text()));
+        error.message().lines().forEach(line -> lines.add("    " + line));
+        lines.add("Fix that line, and run this command again.");
+        if (typedOrNull != null) {
+            lines.add("Or give up the code that doesn't compile: " + typedOrNull + " --ours");
+        }
+        return String.join(System.lineSeparator(), lines);
+    }
+
     String refusalToDisplace(List<Piece> tasks, String typed) {
         return String.join(System.lineSeparator(), "nothing has changed, because our answers would take the place of yours.",
             setAside(tasks), "To get it back, run this command there, and then push and pull.",
@@ -69,7 +82,8 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         var project = before.project();
         copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
         if (project.position().isRecorded() && !project.position().behind().isEmpty()) {
-            say("These files were from an earlier step, and now have what they lacked: %s", names(project.position().behind()));
+            say("These files were from an earlier step or release, and now have what they lacked: %s",
+                names(project.position().behind()));
         }
         say(hasRestored ? "The given code is restored, up to the end of this step."
             : "Your project has the code up to the end of this step.");
@@ -88,14 +102,21 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         sayIfOutdated(context);
     }
 
-    /** Names the command that refreshes the code which an earlier release gave, if the project has any. */
+    /** Mentions code that an earlier release gave. It doesn't advise restoring that at the cost of the learner's challenges. */
     public static void sayIfOutdated(LearnerContext context) {
         var project = context.course().ownBroker().read();
-        if (!project.outdated().isEmpty()) {
-            context.terminal().say("%s", Paragraph.indented("", ("This release has changed our code in %s. You can go on with "
-                + "the old code. To restore all given code and keep your answers:").formatted(names(project.outdated()))));
-            context.terminal().say("  %s", OwnBrokerProject.restoring(project.position().step(), context.hasPace(Pace.TASKS)));
+        if (project.outdated().isEmpty()) {
+            return;
         }
+        var terminal = context.terminal();
+        var news = "This release has changed our code in %s. You can go on with the old code. "
+            .formatted(names(project.outdated()));
+        if (project.hasCodeBesideAnswers() && !project.isFromBeforeRecords()) {
+            terminal.say("%s", Paragraph.indented("", news + "CHANGELOG.md says what's new."));
+            return;
+        }
+        terminal.say("%s", Paragraph.indented("", news + "To restore all given code and keep your answers:"));
+        terminal.say("  %s", OwnBrokerProject.restoring(project.position().step(), context.hasPace(Pace.TASKS)));
     }
 
     /** Task by task, the earlier tasks about which there is nothing new to say are only counted. */
@@ -142,7 +163,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
             + (text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text);
     }
 
-    private static String names(List<String> paths) {
+    static String names(List<String> paths) {
         return paths.stream().map(StarterFiles::simple).collect(Collectors.joining(", "));
     }
 
@@ -189,7 +210,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     private void sayHowToGoOn(List<Piece> tasks, String quickTests) {
         if (tasks.contains(before.project().tasks().get(0))) {
-            say("  IDE     open the labs folder as your project, not the one above it");
+            say("  IDE     open %s as your project, not the one above it", OwnBrokerLab.IDE_FOLDER);
         }
         if (!tasks.isEmpty()) {
             say("  test    %s, or %s whenever you save", quickTests, LearnerContext.type("watch"));

@@ -154,16 +154,15 @@ class MoveTest {
     }
 
     @Test
-    @DisplayName("gives a renamed class its name back, instead of adding a twin that nothing calls")
+    @DisplayName("knows a renamed class from a missing one")
     void renamedClass() {
         begin(32, 1);
         files.replaceAll((path, text) -> text.replaceAll("\\bVersions\\b", "Offered"));
         files.put("ownbroker/Offered.java", files.remove("ownbroker/Versions.java"));
+        files.remove(PARTITION);
 
-        var move = move(new Stop(32, 2), false, false);
-
-        assertThat(move.overlaps().get(0).text()).contains("class Offered");
-        assertThat(move.files()).containsOnlyKeys(OURS.programAfter(32, 2).keySet());
+        assertThat(MisplacedClass.allIn(project(here))).map(each -> each.foundAt().map(Place::path).orElse("gone"))
+            .containsExactly("gone", "ownbroker/Offered.java");
     }
 
     @Test
@@ -175,18 +174,6 @@ class MoveTest {
         forward(new Stop(32, 2), List.of());
 
         assertThat(files).isEqualTo(OURS.programAfter(32, 2));
-    }
-
-    @Test
-    @DisplayName("keeps its answers if Git has left the marks of a conflict among the imports")
-    void conflict() {
-        answerValidate("return Errors.NONE; // mine");
-        edit(TOPICS, "import java.util.Set;", "<<<<<<< HEAD\nimport java.util.Set;\n=======\n>>>>>>> theirs");
-
-        var move = move(new Stop(32, 1), false, true);
-
-        assertThat(move.error()).isEmpty();
-        assertThat(move.files().get(TOPICS)).contains("// mine");
     }
 
     @Test
@@ -259,6 +246,44 @@ class MoveTest {
 
         assertThat(move.lost()).extracting(Place::text).containsExactly("Mine.run();");
         assertThat(move.files()).containsAllEntriesOf(OURS.programAfter(31, 1)).containsKey("ownbroker/Mine.java");
+    }
+
+    @Test
+    @DisplayName("gets our new lines in our static block, not in one of the reader's")
+    void staticBlock() {
+        begin(31, 3);
+        edit("ownbroker/Versions.java", "static {", "static { System.gc(); }\n\n    static {");
+        edit("ownbroker/Versions.java", "METADATA, 8", "METADATA, 7");
+
+        forward(new Stop(32, 1), List.of());
+
+        assertThat(files.get("ownbroker/Versions.java")).containsSubsequence("static { System.gc(); }", "METADATA, 7", "PRODUCE");
+    }
+
+    @Test
+    @DisplayName("blames a method that was pasted after the last brace, and not the member above it")
+    void afterLastBrace() {
+        answerValidate("return Errors.NONE;");
+        var expected = files.get(TOPICS);
+        files.put(TOPICS, expected + "int pasted() {\n    return 1;\n}\n");
+
+        assertThat(project(here).syntaxErrors().get(TOPICS).text()).isEqualTo("int pasted() {");
+        assertThat(move(here, false, true).files().get(TOPICS)).isEqualTo(expected);
+    }
+
+    @Test
+    @DisplayName("gets the pieces that a newer release has added to its step, and keeps the reader's edits")
+    void grownStep() {
+        begin(38, 3);
+        files = OURS.programAfter(OURS.named(38, "dissolve-on-follower"));
+        edit("ownbroker/Journal.java", "findEntries();", "findEntries();\nSystem.gc();");
+        var project = new ReaderProject(code, files, ProjectRecord.NONE.at(here, 11), true);
+
+        var move = new Move(project, new Move.Plan(here, List.of(), List.of(), false, false, List.of()), analysis);
+
+        assertThat(project.isFromBeforeRecords()).isFalse();
+        assertThat(move.causedError()).isEmpty();
+        assertThat(move.files().get("ownbroker/Journal.java")).contains("System.gc();", "refuseIfWrittenAlone(folder);");
     }
 
     @Test

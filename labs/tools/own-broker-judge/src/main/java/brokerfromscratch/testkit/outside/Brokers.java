@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -25,7 +26,9 @@ public final class Brokers {
     /** Apache Kafka, or a command that compiles first, needs longer for everything after a start. */
     private static final int FACTOR_FOR_COMMANDS = 4;
     private static final Duration TIME_TO_END = Duration.ofMillis(500);
+    private static final Duration TIME_TO_REPORT = Duration.ofMillis(300);
     private static final int OUTPUT_LINES = 9;
+    private static final int MOST_LEADERS_REPLACED = 2;
 
     /** A learner's program needs none of these settings. They let the same checks pass on mini-broker and on Apache Kafka. */
     private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "false",
@@ -39,6 +42,7 @@ public final class Brokers {
     private final Map<Integer, JudgedNode> programs = new TreeMap<>();
     private final Map<Integer, Integer> advertisedPorts = new TreeMap<>();
     private final Transcript transcript = new Transcript(new ResponseValidator(advertisedPorts));
+    private final Elections elections = new Elections();
     private final List<Runnable> closers = new ArrayList<>();
     private final Thread cleanUp = new Thread(() -> programs.values().forEach(JudgedNode::kill), "ending");
     private volatile AdvertisedVersions advertisedVersions;             // null until the first nodes listen
@@ -108,6 +112,7 @@ public final class Brokers {
         watch();
         note("broker " + node + " is killed");
         programs.get(node).kill();
+        elections.takenAway(node, hasMajority());
         if (network != null) {
             network.close(node);
         }
@@ -125,6 +130,7 @@ public final class Brokers {
     /** Stops all threads of a node, and leaves its connections open. The check is skipped where that is not possible. */
     public void pause(int node) {
         programs.get(node).pause();
+        elections.takenAway(node, hasMajority());
         note("broker " + node + " is paused");
     }
 
@@ -158,8 +164,42 @@ public final class Brokers {
         return programs.get(node).cpuTime();
     }
 
+    /** Returns a sentence about an open stub that a node has reached. It explains a failure better than any request. */
+    Optional<String> openStub() {
+        return programs.values().stream().flatMap(program -> program.output().openStub().stream()).findFirst();
+    }
+
     List<String> lastWords(int node) {
         return programs.get(node).lastWords(OUTPUT_LINES / 2);
+    }
+
+    // ---- elections that the check didn't cause ----
+
+    void followElections() {
+        programs.forEach((node, program) -> atTheEnd(new QuorumPoller(node, program, elections).start()));
+    }
+
+    /** Returns true if such an election may explain a failure. A program that ends, hangs or keeps electing has no excuse. */
+    boolean wasDisturbed() {
+        var hasChanged = Patience.atMost(TIME_TO_REPORT, elections::hadUnplannedChange);
+        if (!hasChanged || openStub().isPresent() || programs.values().stream().anyMatch(JudgedNode::hasEnded)) {
+            return false;
+        }
+        if (!hasMajority()) {
+            // The last node is right to keep holding elections now, so only the earlier ones tell.
+            return elections.leadersReplaced() <= MOST_LEADERS_REPLACED;
+        }
+        return Patience.atMost(Elections.STEADY.multipliedBy(2), () -> elections.haveEnded(awake()));
+    }
+
+    /** Kills the nodes first, so that their own load doesn't count. */
+    boolean isComputerBusy() {
+        programs.values().forEach(JudgedNode::kill);
+        return Examination.isBusy();
+    }
+
+    private boolean hasMajority() {
+        return awake().size() > programs.size() / 2;
     }
 
     // ---- waiting ----
@@ -213,7 +253,7 @@ public final class Brokers {
             // A program that crashes can close its connections before it has ended, and its end explains more.
             Patience.atMost(TIME_TO_END, () -> programs.values().stream().anyMatch(JudgedNode::hasEnded));
             programs.values().forEach(JudgedNode::watch);
-            throw wrong;
+            throw openStub().map(AssertionError::new).orElse(wrong);
         }
     }
 
