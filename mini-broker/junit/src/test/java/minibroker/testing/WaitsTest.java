@@ -85,8 +85,7 @@ class WaitsTest {
                 return !thread.assignment().isEmpty();
             });
 
-            assertThatThrownBy(() -> cluster.awaitRecords("totals", 1, brief))
-                .hasMessageContainingAll("counter", "commit.interval.ms");
+            assertThatThrownBy(() -> cluster.awaitRecords("totals", 1, brief)).hasMessageContaining("commit.interval.ms");
         }
     }
 

@@ -25,7 +25,7 @@ final class Waits {
     private static final Set<String> SETTLED = Set.of("Stable", "Empty");
     private static final int VALUES_SHOWN = 10;
     private static final int LETTERS_SHOWN = 80;
-    private static final String STREAMS_ADVICE = "Kafka Streams is running (%s). It holds back offsets and the updates of tables "
+    private static final String STREAMS_ADVICE = "Kafka Streams holds back offsets and the updates of tables "
         + "until it commits, by default every 30 s. If you haven't yet, set commit.interval.ms=100 in this test";
 
     private interface Look {
@@ -137,26 +137,24 @@ final class Waits {
             }
             LockSupport.parkNanos(INTERVAL.toNanos());
         } while (deadline - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted());
-        streamsApplication().map(STREAMS_ADVICE::formatted).ifPresent(found::add);
+        if (!timeout.isZero() && hasStreamsApplication()) {
+            found.add(STREAMS_ADVICE);
+        }
         throw new AssertionError(failure + " after " + timeout.toMillis() + " ms:\n  " + String.join("\n  ", found));
     }
 
-    /** Returns the id of a running Kafka Streams application, unless the caller has only looked once instead of waiting. */
-    private Optional<String> streamsApplication() {
-        if (timeout.isZero()) {
-            return Optional.empty();
-        }
+    private boolean hasStreamsApplication() {
         var groups = new Groups(brokers);
         try {
             for (var name : groups.names()) {
                 if (groups.isStreamsApplication(name)) {
-                    return Optional.of(name);
+                    return true;
                 }
             }
         } catch (IOException | RuntimeException cannotLook) {
             // the wait's own failure matters more than this advice
         }
-        return Optional.empty();
+        return false;
     }
 
     private static String words(List<StoredRecord> values) {
