@@ -9,6 +9,9 @@ import java.util.Optional;
 
 /** Notices what Git, or {@code lab start} in another terminal, does to the small broker while {@code lab watch} runs. */
 final class WatchedProject {
+    /** Both write one file after the other, so the project doesn't fit its record for a moment. */
+    private static final long SETTLE_MS = 500;
+
     private final LearnerContext context;
     private final CourseLab lab;
     private final Optional<TaskRoute> route;        // empty unless the learner goes task by task
@@ -26,8 +29,19 @@ final class WatchedProject {
         if (route.isEmpty()) {
             return Optional.empty();
         }
+        if (ProjectCheck.before(lab, context).isPresent()) {
+            letSettle();
+        }
         TaskRoute.followProject(context);
         return ProjectCheck.before(lab, context);
+    }
+
+    private static void letSettle() {
+        try {
+            Thread.sleep(SETTLE_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();     // the learner has left
+        }
     }
 
     boolean hasChangedLab() {

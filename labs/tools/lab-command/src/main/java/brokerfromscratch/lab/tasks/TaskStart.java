@@ -78,9 +78,9 @@ public final class TaskStart {
                 throw new LabException(text.refusalToLeaveError(move.error().get(), request.withOurs() ? null : typed));
             }
         }
-        var record = passed.asRecord().at(target, project.record().release());
+        var after = project.with(move.files(), passed.asRecord().at(target, project.record().release()));
         var copy = lab.shared().write(project, move.files(), lab);
-        saveRecord(record, move, copy);
+        saveRecord(after, move, copy);
         new CarriedProgress(context).save();
         new LabStart(lab, context).begin();
         text.sayWhatHappened(move, returned, copy, plan.restores());
@@ -144,9 +144,8 @@ public final class TaskStart {
 
     // ---- the record ----
 
-    private void saveRecord(ProjectRecord before, Move move, Optional<Path> copy) throws IOException {
-        var record = before;
-        var after = project.with(move.files(), record);
+    private void saveRecord(ReaderProject after, Move move, Optional<Path> copy) throws IOException {
+        var record = after.record();
         var copies = new HashMap<Piece, String>();
         for (var task : project.tasks()) {
             copyWithAnswer(task, move, copy).ifPresent(name -> copies.put(task, name));
