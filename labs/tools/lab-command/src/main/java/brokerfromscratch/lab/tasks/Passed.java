@@ -38,15 +38,14 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
             return false;
         }
         var checksum = project.checksum(task);
-        return checksum.equals(progress.task(task).quick()) || earned().has(task, Earned.Kind.PASSED, checksum)
-            || hasPassedInRelease10(task);
+        return checksum.equals(progress.task(task).quick()) || earned().has(task, Earned.Kind.PASSED, checksum);
     }
 
     public boolean isSettled(Piece task) {
         if (project.state(task) == TaskState.OPEN) {
             return false;
         }
-        return hasPassed(task) || wasGreen(task) || wasSettledInRelease10(task);
+        return hasPassed(task) || wasGreen(task) || hasPassedInRelease10(task) || wasSettledInRelease10(task);
     }
 
     /** The same as {@link #isSettled}, but the answer may have been edited since. */
@@ -61,8 +60,8 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
         return checksum.equals(progress.task(task).green()) || earned().has(task, Earned.Kind.GREEN, checksum);
     }
 
-    /** That release saved a hash of the task's whole file. */
-    private boolean hasPassedInRelease10(Piece task) {
+    /** That release saved a hash of the task's whole file. Its tests were weaker, so {@code lab start} runs today's. */
+    boolean hasPassedInRelease10(Piece task) {
         var saved = progress.task(task).passed();
         try {
             return saved != null

@@ -113,7 +113,8 @@ public final class TaskRoute {
         var passed = Passed.of(context);
         var tasks = shared.pieces().tasks().stream().filter(task -> String.valueOf(task.lab()).equals(lab.lab())).toList();
         return "%d of %d tasks".formatted(tasks.stream().filter(task -> passed.project().state(task) == TaskState.READERS
-            && passed.project().given(task) != Given.ANSWER && passed.hasPassed(task)).count(), tasks.size());
+            && passed.project().given(task) != Given.ANSWER)
+            .filter(task -> passed.hasPassed(task) || passed.hasPassedInRelease10(task)).count(), tasks.size());
     }
 
     /** Call this after a check, because a green step alone doesn't make its tasks count. */

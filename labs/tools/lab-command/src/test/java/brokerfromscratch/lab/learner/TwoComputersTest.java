@@ -90,13 +90,16 @@ class TwoComputersTest {
     }
 
     @Test
-    @DisplayName("takes over a pass of release 10, and withdraws a pass when that answer fails")
+    @DisplayName("lets an answer of release 10 go on, but calls it passed only while today's tests pass")
     void olderVerdicts() throws Exception {
         course.write(".lab/progress.json", """
             {"tasks": {"31-validate": {"given": "STUB", "untestedStep": 3, "passed": "%x"}}}"""
             .formatted(Arrays.hashCode(Files.readAllBytes(topics))));
         assertThat(Passed.of(context).pending()).isEmpty();
         start("32");
+        assertThat(record).content().contains("31-validate: stub, green");
+
+        quickTests(Verdict.Kind.PASSED);
         assertThat(record).content().contains("31-validate: stub, passed");
 
         quickTests(Verdict.Kind.FAILED);
