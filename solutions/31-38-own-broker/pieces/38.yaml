@@ -136,10 +136,8 @@
     from: "if (isInCluster)"
 
   - name: journal-alone
-    file: SingleNode.java
-    from: "new Journal("
-    replaces: |
-      this.journal = new Journal(settings.logDir());
+    file: Journal.java
+    from: "Journal(Path folder)"
 
   - name: journal-in-cluster
     file: Raft.java

@@ -30,6 +30,11 @@ final class Journal {
     private final List<Place> places = new ArrayList<>();
     private final RandomAccessFile file;
 
+    /** Opens a single broker's journal. */
+    Journal(Path folder) throws IOException {
+        this(folder, false);
+    }
+
     Journal(Path folder, boolean isInCluster) throws IOException {
         file = new RandomAccessFile(folder.resolve("journal").toFile(), "rw");
         if (file.getChannel().tryLock(Long.MAX_VALUE - 1, 1, false) == null) {

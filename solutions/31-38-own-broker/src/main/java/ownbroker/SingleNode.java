@@ -16,7 +16,7 @@ final class SingleNode implements Cluster {
     SingleNode(Settings settings, State state) throws IOException {
         this.self = settings.self();
         this.state = state;
-        this.journal = new Journal(settings.logDir(), false);
+        this.journal = new Journal(settings.logDir());
         synchronized (state) {
             for (int index = 0; index < journal.size(); index++) {
                 journal.read(index).applyTo(state);

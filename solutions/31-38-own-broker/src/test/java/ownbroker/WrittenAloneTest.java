@@ -81,7 +81,7 @@ class WrittenAloneTest {
     /** A journal keeps its file open and locked. So this returns a copy, and JUnit couldn't delete the folders on Windows. */
     private static Path folderWith(String terms) throws IOException {
         var original = Files.createTempDirectory(Path.of("target"), "journal");
-        var journal = new Journal(original, false);
+        var journal = new Journal(original);
         terms.chars().forEach(term -> journal.append(new Entry(term - '0', new byte[1])));
         var copy = Files.createDirectory(original.resolve("copy"));
         Files.write(copy.resolve("journal"), Files.readAllBytes(original.resolve("journal")));

@@ -56,7 +56,7 @@ class FollowerTest extends Scenario {
     void powerLoss() throws IOException {
         Yours.need("Replication", "store");
         var data = newFolder();
-        var follower = Yours.create("Replication", closedLater(openJournal(data)), Yours.create("State"), 3);
+        var follower = Yours.create("Replication", closedLater(Yours.create("Journal", data)), Yours.create("State"), 3);
         var forced = sandbox.keepForced(data, newFolder());
         tell("A follower has an empty journal.");
         store(follower, 0, 0, 0, "");
@@ -65,7 +65,7 @@ class FollowerTest extends Scenario {
         store(follower, 0, 0, 0, "1 1");
         tell("It says YES, and the leader acknowledges both entries. The power fails.");
         sandbox.losePower();
-        expect("the number of entries after the restart", 2, closedLater(openJournal(forced)).call("size"),
+        expect("the number of entries after the restart", 2, closedLater(Yours.create("Journal", forced)).call("size"),
             "The leader has counted copies that were only in the page cache.");
     }
 

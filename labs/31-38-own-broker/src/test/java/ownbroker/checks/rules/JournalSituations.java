@@ -186,7 +186,7 @@ final class JournalSituations extends Situations {
     }
 
     private Yours findEntriesIn(PaddedFile file) throws IOException {
-        var journal = Scenario.openJournal(test.newFolder());
+        var journal = Yours.create("Journal", test.newFolder());
         Scenario.close(journal);
         journal.write("file", file);
         journal.call("findEntries");
@@ -195,7 +195,7 @@ final class JournalSituations extends Situations {
 
     private Yours start(int expected) {
         tell("The broker starts.");
-        var journal = test.closedLater(Scenario.openJournal(data));
+        var journal = test.closedLater(Yours.create("Journal", data));
         expectEntries(expected, journal);
         return journal;
     }

@@ -28,7 +28,7 @@ abstract class ReplicationSituations extends Situations {
         super(test);
         Yours.need("Replication", task);
         var folder = test.newFolder();
-        journal = test.closedLater(Scenario.openJournal(folder));
+        journal = test.closedLater(Yours.create("Journal", folder));
         file = MemoryFile.putInto(journal, folder);
         hasEmptyEntries = Yours.has("Replication", "hasCommittedIn");
     }

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirDeletionStrategy;
-import org.opentest4j.TestAbortedException;
 
 /** Builds the situation of a test, and describes it if the test fails. A journal is written as the terms of its entries. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -110,15 +109,6 @@ abstract class Scenario {
         return Files.createTempDirectory(folder, "node");
     }
 
-    /** Opens a journal as a single broker does. The constructor gets its second parameter at the end of lab 38. */
-    static Yours openJournal(Path folder) {
-        try {
-            return Yours.create("Journal", folder);
-        } catch (TestAbortedException otherParameters) {
-            return Yours.create("Journal", folder, false);
-        }
-    }
-
     /** Returns the same journal, which is closed after the test. */
     Yours closedLater(Yours journal) {
         journals.add(journal);
@@ -200,7 +190,7 @@ abstract class Scenario {
 
     Yours replication(String terms, int voters) throws IOException {
         Yours.need("Replication", "journalEnd");
-        var journal = closedLater(openJournal(newFolder()));
+        var journal = closedLater(Yours.create("Journal", newFolder()));
         entries(terms).forEach(entry -> journal.call("append", entry));
         return Yours.create("Replication", journal, Yours.create("State"), voters);
     }

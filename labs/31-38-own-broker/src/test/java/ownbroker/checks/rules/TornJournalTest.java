@@ -116,6 +116,6 @@ class TornJournalTest extends Scenario {
     }
 
     private Yours open() {
-        return closedLater(openJournal(data));
+        return closedLater(Yours.create("Journal", data));
     }
 }

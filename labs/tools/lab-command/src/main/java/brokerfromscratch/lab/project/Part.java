@@ -51,9 +51,10 @@ final class Part {
         return pairs;
     }
 
-    /** Initializer blocks have no names, so those that are most alike belong together. */
+    /** Initializer blocks and constructors have no names of their own, so those that are most alike belong together. */
     private static Map<Part, Part> pairBlocks(List<Part> parts, List<Part> others) {
         var candidates = blocksOf(parts).flatMap(block -> blocksOf(others).map(other -> Map.entry(block, other)))
+            .filter(both -> both.getKey().kind == both.getValue().kind)
             .sorted(Comparator.comparingLong(both -> -both.getKey().likenessTo(both.getValue()))).toList();
         var pairs = new HashMap<Part, Part>();
         for (var both : candidates) {
@@ -65,7 +66,7 @@ final class Part {
     }
 
     private static Stream<Part> blocksOf(List<Part> parts) {
-        return parts.stream().filter(part -> part.kind == Kind.INITIALIZER);
+        return parts.stream().filter(part -> part.kind == Kind.INITIALIZER || part.isConstructor());
     }
 
     /** Counts the statements and the words that both have. */
