@@ -9,7 +9,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Finds where the steps of a lab are described. */
 final class LabSteps {
-    /** The labs of Part VIII share this folder. */
+    /** The labs of the small broker share this folder. */
     static final String OWN_BROKER = "labs/31-38-own-broker";
 
     private LabSteps() {}

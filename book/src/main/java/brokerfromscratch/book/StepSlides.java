@@ -119,7 +119,7 @@ record StepSlides(Path root, String name) {
             step.hasExample && example.find() ? example.group() : "", requirements, commands(step));
     }
 
-    /** In Part VIII, these slides are for a design of one's own, so they name no files. */
+    /** For the small broker, these slides are for a design of one's own, so they name no files. */
     private static String place(Step step, String text) {
         var files = FILES.matcher(text);
         return files.find() ? files.group(1) + (step.yaml.get("yours") == null ? "" : ": the whole class is yours")

@@ -1,5 +1,5 @@
 /**
- * Clusters on one machine, for JUnit, JShell, the checks, incidents, the console, two sites and Part VIII.
+ * Clusters on one machine, for JUnit, JShell, the checks, incidents, the console, two sites and the small broker.
  *
  * <pre>
  *   ClusterPlan ──▶ BrokerCluster ──▶ Node: ThreadNode, Broker (a process), ContainerNode, a learner's ProgramNode

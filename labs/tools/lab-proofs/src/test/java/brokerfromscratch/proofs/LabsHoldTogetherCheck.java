@@ -21,7 +21,7 @@ class LabsHoldTogetherCheck {
 
     @Test
     @Tag("long")
-    @DisplayName("of Part VIII have texts that fit their checks")
+    @DisplayName("of the small broker have texts that fit their checks")
     void ownBrokerTexts() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "texts");
     }
@@ -41,28 +41,28 @@ class LabsHoldTogetherCheck {
 
     @Test
     @Tag("long")
-    @DisplayName("of Part VIII catch a mistake in each lab")
+    @DisplayName("of the small broker catch a mistake in each lab")
     void ownBrokerMistakes() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "mistake");              // the book runs our broker as it is before each lab
     }
 
     @Test
     @Tag("long")
-    @DisplayName("of Part VIII have a program after each step that passes its checks, and pieces that compile")
+    @DisplayName("of the small broker have a program after each step that passes its checks, and pieces that compile")
     void ownBrokerSteps() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "pieces,after");
     }
 
     @Test
     @Tag("long")
-    @DisplayName("of Part VIII have quick tests that accept two answers to each task, and reject its stub and wrong answers")
+    @DisplayName("of the small broker have quick tests that accept two answers per task, but no stub or wrong answer")
     void ownBrokerTasks() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "tasks");
     }
 
     @Test
     @Tag("long")
-    @DisplayName("of Part VIII can judge a command, such as the jar of our own broker")
+    @DisplayName("of the small broker can judge a command, such as the jar of our own broker")
     void ownBroker() throws IOException, InterruptedException {
         lab("author", "stages", "32", "--only", "moment", "--command",
             "\"%s\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar solutions/31-38-own-broker/target/own-broker.jar"

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Generates the marked parts of the page from the message definitions in the jar of kafka-clients, and tests the others. */
-@DisplayName("The book's page on the protocol of Part VIII")
+@DisplayName("The book's page on the protocol of the small broker")
 class ProtocolPageTest {
     private static final Path PAGE = Path.of("../../../book/protocol.adoc");
     private static final String END = "// end of the generated lines";

@@ -7,7 +7,7 @@ import java.util.List;
 /** The book, its PDF or EPUB, or the slides, and where they are. */
 enum Publication {
     BOOK("book", "book/target/site", "index.html"),
-    /** All chapters as two PDFs. The second, thin one has Part VIII. */
+    /** All chapters as two PDFs. The thin one is volume 1. */
     PAPER("book", "book/target", "broker-from-scratch.pdf", "small-broker.pdf"),
     /** The same in one file for an e-book reader. */
     EPUB("book", "book/target", "broker-from-scratch.epub"),

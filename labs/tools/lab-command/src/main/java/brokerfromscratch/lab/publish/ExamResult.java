@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The examination of Part VIII, for the README.
+ * The examination of the small broker, for the README.
  *
  * @param lines what it has printed; empty unless it has passed
  */

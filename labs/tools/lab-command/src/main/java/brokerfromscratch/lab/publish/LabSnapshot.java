@@ -35,7 +35,7 @@ record LabSnapshot(CourseLab lab, Map<String, byte[]> sources, Map<String, byte[
         return new LabSnapshot(lab, sources, resources);
     }
 
-    /** Returns what precedes the paths of a lab's files in the published folder. Part VIII is the project of that folder. */
+    /** Returns what precedes the paths of a lab's files in the published folder. The small broker is at its root. */
     static String prefixOf(CourseLab lab) {
         return lab instanceof OwnBrokerLab ? "" : "labs/" + lab.folder() + "/";
     }

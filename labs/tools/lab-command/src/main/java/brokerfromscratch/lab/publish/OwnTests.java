@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Compiles the learner's tests of Part VIII as the published project would, because one that fails would break its build. */
+/** Compiles the learner's tests of the small broker as the published project would: one that fails would break its build. */
 final class OwnTests {
     private static final Pattern LIBRARY = Pattern.compile("(junit-(jupiter|platform)|assertj|opentest4j|apiguardian).*");
     private static final Pattern COURSE = Pattern.compile("\\b(ownbroker\\.checks|brokerfromscratch|minibroker)[.;]");

@@ -149,7 +149,7 @@ public final class Portfolio {
             .flatMap(route -> route.labs().stream()).toList();
     }
 
-    /** Returns the one lab of Part VIII that is checked. Its checks include those of the labs before it. */
+    /** Returns the one lab of the small broker that is checked. Its checks include those of the labs before it. */
     private CourseLab ownBrokerLab(CourseLab namedOrNull) throws IOException {
         if (namedOrNull instanceof OwnBrokerLab) {
             return namedOrNull;

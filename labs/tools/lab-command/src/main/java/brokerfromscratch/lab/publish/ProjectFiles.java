@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What is published beside the sources of a lab: the {@link ReaderFiles}, and for Part VIII what makes it a project of its own.
+ * What is published beside the sources of a lab: the {@link ReaderFiles}, and what makes the small broker a project.
  *
  * @param files   by their paths in the lab's folder
  * @param leftOut the reason for each file of the learner that is not published

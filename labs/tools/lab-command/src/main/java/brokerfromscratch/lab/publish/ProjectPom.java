@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The pom that makes Part VIII a Maven project that needs nothing of the course.
+ * The pom that makes the small broker a Maven project that needs nothing of the course.
  *
  * @param added the {@code dependency} elements that the learner has added to the lab's pom
  */

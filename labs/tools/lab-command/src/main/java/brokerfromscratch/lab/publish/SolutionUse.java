@@ -15,7 +15,7 @@ final class SolutionUse {
     private final Map<String, String> written;
     private final List<TaskResult> tasks;
 
-    /** @param tasks empty outside Part VIII */
+    /** @param tasks empty outside the small broker */
     SolutionUse(LabSnapshot work, Progress progress, List<TaskResult> tasks) {
         this.tasks = TaskResult.count(tasks, TaskResult.State.NOT_FOUND) == tasks.size() ? List.of() : tasks;
         this.work = work;
@@ -45,7 +45,7 @@ final class SolutionUse {
         return progress.lab(work.lab().lab()).givenSteps().contains(step);
     }
 
-    /** Returns sentences about Part VIII's project. Typing the book's guided way is one of two ways to build it. */
+    /** Returns sentences about the small broker's project. Typing the book's guided way is one of two ways to build it. */
     List<String> ofProject(Course course) {
         var sentences = new ArrayList<String>();
         var mine = tasks.stream().filter(task -> task.state().isWrittenByReader()).count();

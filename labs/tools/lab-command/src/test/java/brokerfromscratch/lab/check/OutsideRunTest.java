@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("An earlier lab of Part VIII")
+@DisplayName("An earlier lab of the small broker")
 class OutsideRunTest {
     @Test
     @DisplayName("is called still green once, after its last check, and not if one of them has failed")

@@ -73,7 +73,7 @@ class ClaimsTest {
     }
 
     @Test
-    @DisplayName("has a pom for Part VIII with a version of Kafka, and none of the course's artifacts")
+    @DisplayName("has a pom for the small broker with a version of Kafka, and none of the course's artifacts")
     void project() throws IOException {
         var lab = Course.of(new Repository(Path.of("../../.."))).ownBrokerLabs().get(0);
         var files = ProjectFiles.of(lab).files();

@@ -4,8 +4,8 @@ import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * A request that Part VIII needs, and the versions in which the checks can ask all their questions. A broker must offer one of
- * these, and gets the highest one that it offers. The book's page on the protocol is generated from {@link #ALL}.
+ * A request that the small broker needs, and the versions in which the checks can ask all their questions. A broker must offer
+ * one of these, and gets the highest one that it offers. The book's page on the protocol is generated from {@link #ALL}.
  *
  * @param lab   the first one that needs this request
  * @param exact versions that must be offered in any case, because some client looks for exactly these

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** The {@link Clients} of a check in Part VIII. They try again until the check ends the wait, and are closed after it. */
+/** The {@link Clients} of a check of the small broker. They retry until the check ends the wait, and are closed after it. */
 public record StockClients(Brokers brokers) {
     private static final int API_TIMEOUT_MS = 60_000;           // Kafka's default
 
