@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param file   of the page, relative to the repository
  * @param line   of its first line, from 1
  * @param title  such as {@code Terminal 2}, or empty
- * @param options the words after {@code %} in its head; book/README.adoc explains them
+ * @param options the words after {@code %} in its head; book/src/README.adoc explains them
  * @param tied    the labels of numbers that may differ from the page only by the same amount
  */
 record Block(Path file, int line, String title, Kind kind, List<String> options, List<String> tied, List<String> lines) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("A page of the manual")
 class ManualLinksCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
-    private static final List<String> FOLDERS = List.of("", "book", "book/pictures", "labs", "labs/tools",
+    private static final List<String> FOLDERS = List.of("", "book", "book/pictures", "book/src", "labs", "labs/tools",
         "labs/tools/lab-command", "labs/tools/incidents", "labs/tools/registry-server", "labs/tools/web-console",
         "labs/tools/kafka-tests", "mini-broker", "mini-broker/bench", "mini-broker/deploy", "mini-broker/deploy/kind");
     /** A relative link in Markdown or AsciiDoc. Its group is the file. */
