@@ -3,6 +3,8 @@ package brokerfromscratch.book;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.marks.StandIns;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
@@ -123,6 +125,15 @@ class CodeHostTest {
             assertThat(Html.text(html)).as(task.name()).contains(answer);
             assertThat(Html.text(html.replaceAll("(?s)<details.*?</details>", ""))).as(task.name())
                 .contains(asText(task.task().stub())).doesNotContain(answer);
+        }
+    }
+
+    @Test
+    @DisplayName("has stand-ins that the text in the terminal leaves out")
+    void notInTheTerminal() {
+        for (var lab : brokerfromscratch.lab.course.Course.of(new Repository(ROOT)).labs()) {
+            assertThat(String.join("\n", Chapter.of(lab).lines())).as(lab.folder()).isNotEmpty()
+                .doesNotContain(StandIns.ATTRIBUTE, "TODO: write this method", "All chapters");
         }
     }
 
