@@ -113,6 +113,12 @@ final class Part {
         return ((CompilationUnitTree) tree).getImports().stream().map(each -> each.toString().strip()).toList();
     }
 
+    /** Returns a file's package, or an empty string if it names none. */
+    String packageName() {
+        var name = ((CompilationUnitTree) tree).getPackageName();
+        return name == null ? "" : name.toString();
+    }
+
     List<Part> children() {
         return children;
     }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  */
 public record Mishap(Kind kind, List<String> lines) {
     public enum Kind {
-        NEWER_RELEASE, CONFLICT, UNWRITABLE_TEXT, MOVED_CLASS, LOST_RECORD, MISSING_CLASS, AHEAD_OF_RECORD, OTHER_DESIGN, EMPTIED
+        NEWER_RELEASE, CONFLICT, UNWRITABLE_TEXT, MOVED_CLASS, SECOND_COPY,
+        LOST_RECORD, MISSING_CLASS, AHEAD_OF_RECORD, OTHER_DESIGN, EMPTIED
     }
 
     static Mishap of(Kind kind, String... paragraphs) {
@@ -23,7 +24,7 @@ public record Mishap(Kind kind, List<String> lines) {
     boolean yieldsToNamedStep() {
         return switch (kind) {
             case LOST_RECORD, MISSING_CLASS, AHEAD_OF_RECORD, OTHER_DESIGN, EMPTIED -> true;
-            case NEWER_RELEASE, CONFLICT, UNWRITABLE_TEXT, MOVED_CLASS -> false;
+            case NEWER_RELEASE, CONFLICT, UNWRITABLE_TEXT, MOVED_CLASS, SECOND_COPY -> false;
         };
     }
 

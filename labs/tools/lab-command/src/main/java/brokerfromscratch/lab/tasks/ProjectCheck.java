@@ -9,6 +9,7 @@ import brokerfromscratch.lab.project.MisplacedClass;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.ReaderProject;
+import brokerfromscratch.lab.project.SecondCopy;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.tasks.Mishap.Kind;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ public final class ProjectCheck {
     /** Those come first that not even a named step may pass over. */
     public Optional<Mishap> firstMishap() {
         return Stream.<Supplier<Optional<Mishap>>>of(this::newerRelease, this::conflict, this::unwritableText, this::movedClass,
-            this::lostRecord, this::missingClass, this::aheadOfRecord, this::otherDesign, this::emptied)
+            this::secondCopy, this::lostRecord, this::missingClass, this::aheadOfRecord, this::otherDesign, this::emptied)
             .map(Supplier::get).flatMap(Optional::stream).findFirst();
     }
 
@@ -148,6 +149,12 @@ public final class ProjectCheck {
                     + "and keep only one version."));
     }
 
+    private Optional<Mishap> secondCopy() {
+        return SecondCopy.firstIn(project).flatMap(copy -> found(Kind.SECOND_COPY,
+            "%s declares the same class as %s.".formatted(copy.path(), copy.original()),
+            "Keep the version that you want in %s, and move all copies out of src/main/java.".formatted(copy.original())));
+    }
+
     /** A file beyond our limits hasn't been read, but it isn't missing. */
     private Optional<Mishap> missingClass() {
         var paths = MisplacedClass.allIn(project).stream().map(MisplacedClass::path)
@@ -158,6 +165,7 @@ public final class ProjectCheck {
         return found(Kind.MISSING_CLASS, "Your project is at step %s, but %s %s missing or empty."
             .formatted(here(), TaskStartText.names(paths), paths.size() == 1 ? "is" : "are"),
             "Git or your IDE's history can bring a file back with your answers.",
+            "If it's still on your other computer, run \"git add labs\" there, commit and push.",
             "Or restore all given code, with a stub for each missing answer: " + naming(here()));
     }
 

@@ -53,11 +53,23 @@ class MishapsTest {
     }
 
     @Test
+    @DisplayName("waits while two files declare one of our classes, but not for a class of that name in another package")
+    void secondCopy() throws Exception {
+        var copy = Files.copy(topics, topics.resolveSibling("Topics 2.java"));
+        assertStops("storeBatch", "Topics 2.java", "ownbroker/Topics.java");
+        assertStops("31 3 --ours", "Topics 2.java");
+
+        Files.delete(copy);
+        Folders.write(sources.resolve("notes/Topics.java"), "package notes; class Topics {}");
+        assertThat(start("storeBatch")).contains("write   Partition.storeBatch");
+    }
+
+    @Test
     @DisplayName("gets a deleted class or record back when its step is named, and not before")
     void deleted() throws Exception {
         var recorded = Files.readString(record);
         Files.delete(topics);
-        assertStops("--ours", "Topics.java", "start 31 3");
+        assertStops("--ours", "Topics.java", "git add labs", "start 31 3");
         assertThat(start("31 3")).contains("write   Topics.validate");
 
         Files.delete(record);
