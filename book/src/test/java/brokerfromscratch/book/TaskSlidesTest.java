@@ -93,15 +93,20 @@ class TaskSlidesTest {
 
     @Test
     @DisplayName("that is its lab's last one is followed by the lab's check, after a start if later steps still bring code")
-    void lastTask() throws IOException {
+    void lastTask(@TempDir Path work) throws IOException {
         for (var deck : Deck.all(ROOT).stream().filter(Deck::isOfSmallBroker).toList()) {
-            var boxes = new TaskSlides(ROOT, deck.name()).boxes();
-            var isInLastStep = boxes.get(boxes.size() - 1).step() == LabSteps.of(ROOT, deck.name()).size();
+            var slides = new TaskSlides(ROOT, deck.name());
+            slides.includedIn(deck.text(), work, problems);
+            var last = slides.boxes().get(slides.boxes().size() - 1);
+            var catchUp = Files.readString(work.resolve(deck.name() + "-task-" + last.name() + ".adoc"))
+                .replaceFirst("(?s).*?(`./lab start \\w+`).*", "$1");
+            var isInLastStep = last.step() == LabSteps.of(ROOT, deck.name()).size();
             var start = "`./lab start " + deck.number();
 
-            assertThat(deck.slides()).filteredOn(slide -> slide.id().equals("moment")).map(Slide::source).singleElement()
-                .asString().contains("[.command]\n" + (isInLastStep ? "" : start + "` and then ") + "`./lab check",
-                    start + " --tasks --ours`");
+            assertThat(deck.slides()).filteredOn(slide -> slide.id().equals("moment"))
+                .map(slide -> slide.source().substring(0, slide.source().indexOf("[.notes]"))).singleElement().asString()
+                .contains("[.command]\n" + (isInLastStep ? "" : start + "` and then ") + "`./lab check", catchUp)
+                .doesNotContain("--ours");
         }
     }
 
