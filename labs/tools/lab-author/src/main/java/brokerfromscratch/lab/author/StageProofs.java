@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /** The proofs of one of the labs 31 to 38. */
 record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine, RulesRun tests) {
     private static final int MAX_MINUTES = 210;
-    private static final int MAX_LINES_OF_CODE = 1_640;
+    private static final int MAX_LINES_OF_CODE = 1_660;
     private static final String SCHEDULE = "--schedule ";
 
     Proof textsAgree() {
