@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>12-SNAPSHOT</version>
+          <version>13-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
