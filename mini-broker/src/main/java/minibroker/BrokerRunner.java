@@ -126,7 +126,7 @@ final class BrokerRunner {
                 blocked.complete(null);
                 end.join();
             });
-            CompletableFuture.anyOf(blocked, ended).join();
+            await(CompletableFuture.anyOf(blocked, ended));
         }
     }
 
@@ -142,7 +142,7 @@ final class BrokerRunner {
         } else {
             loop.stop();
         }
-        awaitEnd();
+        await(ended);
     }
 
     /** Simulates SIGKILL as far as that is possible inside a process: nothing more is flushed, and no marker is written. */
@@ -150,12 +150,12 @@ final class BrokerRunner {
         killed = true;
         loop.stop();
         pause.cancel(false);
-        awaitEnd();
+        await(ended);
     }
 
-    private void awaitEnd() {
+    private static void await(CompletableFuture<?> halted) {
         try {
-            ended.get(30, TimeUnit.SECONDS);
+            halted.get(30, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new UncheckedIOException(new IOException("the broker did not stop within 30 s"));
         } catch (InterruptedException e) {

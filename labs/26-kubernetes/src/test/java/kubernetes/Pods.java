@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -44,7 +43,7 @@ final class Pods implements AutoCloseable {
     private final Map<String, String> settings;
     private final Path folder;
     private final List<Integer> ports = freePorts(2 * COUNT + 1);     // for clients, for the quorum, and one that stays closed
-    private final Map<Integer, CompletableFuture<EmbeddedBroker>> brokers = new LinkedHashMap<>();
+    private final Map<Integer, EmbeddedBroker> brokers = new LinkedHashMap<>();
 
     private Pods(Manifest disks, Manifest addresses, Map<String, String> settings) {
         this.disks = disks;
@@ -79,24 +78,18 @@ final class Pods implements AutoCloseable {
     /** Creates all pods at the same time, and returns when clients can use them. */
     Pods startAll() {
         IntStream.range(0, COUNT).forEach(this::begin);
-        brokers.values().forEach(CompletableFuture::join);
+        brokers.keySet().forEach(this::awaitReady);
         return this;
     }
 
     /** Creates one pod. It is ready when most of the others run, too. */
     void begin(int pod) {
         brokers.computeIfAbsent(pod, any -> {
-            var started = new CompletableFuture<EmbeddedBroker>();
-            var thread = new Thread(() -> {
-                try {
-                    started.complete(EmbeddedBroker.start(BrokerConfig.of(config(pod))));
-                } catch (IOException | RuntimeException e) {
-                    started.completeExceptionally(e);
-                }
-            }, disks.podName(pod));
-            thread.setDaemon(true);
-            thread.start();
-            return started;
+            try {
+                return EmbeddedBroker.launch(BrokerConfig.of(config(pod)));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         });
     }
 
@@ -118,8 +111,14 @@ final class Pods implements AutoCloseable {
 
     /** Deletes all pods at the same time, for example because of a power failure, and creates them again. */
     void replaceAll() {
+        pauseAll();
         IntStream.range(0, COUNT).forEach(pod -> delete(pod, EmbeddedBroker::kill));
         startAll();
+    }
+
+    /** Brokers are killed one after the other. Without this, the later ones would notice and log a warning. */
+    private void pauseAll() {
+        brokers.values().forEach(EmbeddedBroker::pause);
     }
 
     /** Deletes a pod after its broker has stopped cleanly. */
@@ -129,14 +128,18 @@ final class Pods implements AutoCloseable {
 
     /** The disk stays if the manifest says so. */
     private void delete(int pod, Consumer<EmbeddedBroker> end) {
-        end.accept(brokers.remove(pod).join());
+        end.accept(brokers.remove(pod));
         if (!disks.keepsData()) {
             deleteTree(folder.resolve(disks.podName(pod)));
         }
     }
 
     void awaitReady(int pod) {
-        brokers.get(pod).join();
+        try {
+            brokers.get(pod).awaitReady();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     // ---- addresses ----
@@ -218,10 +221,8 @@ final class Pods implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!brokers.values().stream().allMatch(CompletableFuture::isDone)) {
-            startAll();                                           // a broker that still waits for the others cannot be stopped
-        }
-        brokers.values().forEach(broker -> broker.thenAccept(EmbeddedBroker::kill));
+        pauseAll();
+        brokers.values().forEach(EmbeddedBroker::kill);
         TemporaryFolders.delete(folder);
     }
 

@@ -32,6 +32,7 @@ class MomentCheck {
 
     @AfterEach
     void killAll() {
+        brokers.values().forEach(EmbeddedBroker::pause);       // so that none of them warns of the others' end
         brokers.values().forEach(EmbeddedBroker::kill);
     }
 

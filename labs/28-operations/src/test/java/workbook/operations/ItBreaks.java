@@ -16,7 +16,7 @@ final class ItBreaks {
         var disk = bytesPerSecond * 3_600 / 3;           // we keep one hour, and three brokers share it
         // end::naive[]
         System.out.println("Two hours of readings go to three brokers. Two groups read them.");
-        // The brokers end one after the other, and on a busy machine the others have time to warn of that.
+        // On a busy machine, a broker under this load can fall behind for a moment, and the others would warn of that.
         System.setProperty("org.slf4j.simpleLogger.log.minibroker", "error");
         var setting = SmallFleet.FAST_RETENTION.split("=");
         try (var cluster = ThreeBrokerCluster.startHere(Map.of(setting[0], setting[1])); var clients = Clients.of(cluster)) {

@@ -259,6 +259,7 @@ public class BrokerCluster implements Cluster {
     /** Kills the nodes, and closes the links. It deletes their files, unless the plan has named a folder. */
     @Override
     public void close() {
+        pauseThreads();
         members.forEach(member -> attempt(member.node()::remove));
         members.forEach(member -> member.links().values().forEach(Link::close));
         if (isTemporary) {
@@ -269,6 +270,12 @@ public class BrokerCluster implements Cluster {
         } catch (IllegalStateException exiting) {
             // the hook runs, and finds nothing to do
         }
+    }
+
+    /** Nodes in this JVM log to its terminal, so none of them should live to warn that another one has been killed. */
+    private void pauseThreads() {
+        members.stream().map(Member::node).filter(node -> node instanceof ThreadNode && node.isRunning())
+            .forEach(node -> attempt(node::pause));
     }
 
     /** Deletes as much as possible: on Windows, it is enough for a failure that a virus scanner has a file open. */
