@@ -1,27 +1,30 @@
 package ownbroker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.machine.Ports;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -33,20 +36,13 @@ final class Nodes implements AutoCloseable {
     private final Path folder;
     private final List<Integer> ids;
     /** First the ports for clients, and then those for the other nodes. */
-    private final List<Integer> ports = new ArrayList<>();
+    private final List<Integer> ports;
     private final Map<Integer, Process> processes = new TreeMap<>();
 
     Nodes(Path folder, int count) throws IOException {
         this.folder = folder;
         this.ids = IntStream.rangeClosed(1, count).boxed().toList();
-        var probes = new ArrayList<ServerSocket>();
-        while (probes.size() < 2 * count) {
-            probes.add(new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
-        }
-        for (var probe : probes) {
-            ports.add(probe.getLocalPort());
-            probe.close();
-        }
+        this.ports = Ports.take(2 * count);
     }
 
     Nodes start() throws IOException {
@@ -64,7 +60,7 @@ final class Nodes implements AutoCloseable {
     /** Starts these nodes without waiting for them. */
     void launch(List<Integer> some) throws IOException {
         var voters = ids.stream().map(id -> id + "@node-" + id + ":" + voterPort(id)).collect(Collectors.joining(","));
-        publishNames(some);
+        publishNames(Stream.concat(processes.keySet().stream(), some.stream()).distinct().toList());
         for (int id : some) {
             Files.write(home(id).resolve("node.properties"), List.of("node.id=" + id, "log.dirs=.",
                 "listeners=PLAINTEXT://" + address(id), "controller.quorum.voters=" + voters));
@@ -94,7 +90,7 @@ final class Nodes implements AutoCloseable {
     }
 
     String output(int id) throws IOException {
-        return new String(Files.readAllBytes(home(id).resolve("out")));
+        return new String(Files.readAllBytes(home(id).resolve("out")), UTF_8);
     }
 
     Process process(int id) {
@@ -117,6 +113,13 @@ final class Nodes implements AutoCloseable {
 
     KafkaConsumer<String, String> consumer() {
         return new KafkaConsumer<>(settings(), new StringDeserializer(), new StringDeserializer());
+    }
+
+    /** Tries until the topic exists, because an election can fail the request whether or not it took effect. */
+    static void createTopic(Admin admin, String name, int partitions) {
+        await("the topic is created").atMost(TIMEOUT).until(
+            () -> catchThrowable(admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all()::get),
+            failure -> failure == null || failure.getCause() instanceof TopicExistsException);
     }
 
     /** Returns all values of {@link #READINGS} by their offset. */
@@ -149,7 +152,7 @@ final class Nodes implements AutoCloseable {
 
     private Map<String, Object> settings() {
         return Map.of("bootstrap.servers", ids.stream().map(this::address).toList(), "group.id", "monitor",
-            "enable.auto.commit", false, "linger.ms", 0);
+            "enable.auto.commit", false, "linger.ms", 0, "auto.offset.reset", "earliest", "heartbeat.interval.ms", 200);
     }
 
     private String address(int id) {
@@ -157,7 +160,11 @@ final class Nodes implements AutoCloseable {
     }
 
     void kill() {
-        processes.values().forEach(process -> process.destroyForcibly().onExit().join());
+        processes.keySet().forEach(this::kill);
+    }
+
+    void kill(int id) {
+        process(id).destroyForcibly().onExit().join();
     }
 
     @Override

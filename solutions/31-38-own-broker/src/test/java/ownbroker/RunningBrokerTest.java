@@ -12,14 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.GroupState;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,26 +46,6 @@ class RunningBrokerTest {
     }
 
     @Test
-    @DisplayName("describes a group, and forgets its offsets when their topic is deleted")
-    void tools() throws Exception {
-        try (var nodes = new Nodes(folder, 1).start(); var admin = nodes.admin(); var consumer = nodes.consumer()) {
-            createReadings(admin);
-            consumer.subscribe(List.of("readings"));
-            await().pollInSameThread().atMost(TIMEOUT)
-                .until(() -> consumer.poll(Duration.ofMillis(100)).isEmpty() && !consumer.assignment().isEmpty());
-            consumer.commitSync(Map.of(READINGS, new OffsetAndMetadata(0)));
-
-            var group = admin.describeConsumerGroups(List.of("monitor")).all().get().get("monitor");
-            assertThat(admin.listGroups().all().get()).extracting(GroupListing::groupId).containsExactly("monitor");
-            assertThat(group.groupState()).isEqualTo(GroupState.STABLE);
-            assertThat(group.members()).flatExtracting(member -> member.assignment().topicPartitions()).containsExactly(READINGS);
-
-            admin.deleteTopics(List.of("readings")).all().get();
-            assertThat(admin.listConsumerGroupOffsets("monitor").partitionsToOffsetAndMetadata().get()).isEmpty();
-        }
-    }
-
-    @Test
     @DisplayName("tells a transactional producer that it has no transactions")
     void transactions() throws Exception {
         try (var nodes = new Nodes(folder, 1).start(); var producer = nodes.transactionalProducer()) {
@@ -81,26 +54,10 @@ class RunningBrokerTest {
     }
 
     @Test
-    @DisplayName("does not list a killed node as in sync")
-    void killed() throws Exception {
-        try (var nodes = new Nodes(folder, 3).start(); var admin = nodes.admin()) {
-            createReadings(admin);
-
-            nodes.process(2).destroyForcibly();
-
-            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
-                var partition = describeReadings(admin);
-                assertThat(partition.isr()).extracting(Node::id).containsExactly(1, 3);
-                assertThat(partition.replicas()).extracting(Node::id).containsExactly(1, 2, 3);
-            });
-        }
-    }
-
-    @Test
     @DisplayName("ends when its heap is full, and names the fix")
     void fullHeap() throws Exception {
         try (var nodes = new Nodes(folder, 1).start(); var admin = nodes.admin()) {
-            createReadings(admin);
+            Nodes.createTopic(admin, "readings", 1);
             var producer = nodes.producer();
 
             for (int sent = 0; sent < 200 && nodes.process(1).isAlive(); sent++) {
@@ -113,13 +70,5 @@ class RunningBrokerTest {
             assertThat(nodes.process(1).exitValue()).isEqualTo(1);
             assertThat(nodes.output(1)).contains("larger -Xmx");
         }
-    }
-
-    private static void createReadings(Admin admin) throws Exception {
-        admin.createTopics(List.of(new NewTopic("readings", 1, (short) 1))).all().get();
-    }
-
-    private static TopicPartitionInfo describeReadings(Admin admin) throws Exception {
-        return admin.describeTopics(List.of("readings")).allTopicNames().get().get("readings").partitions().get(0);
     }
 }
