@@ -59,6 +59,11 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>lab-command</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
