@@ -2,9 +2,11 @@ package brokerfromscratch.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,19 +14,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The settings of a node")
 class NodeSettingsTest {
+    /** Without a locale, Java can name only paths in ASCII. */
+    private static final boolean ALLOWS_ACCENTS =
+        Charset.forName(System.getProperty("sun.jnu.encoding", "US-ASCII")).newEncoder().canEncode('\u00e4');
+
     @TempDir
     private Path root;
 
     @Test
-    @DisplayName("say in ASCII where it listens and where its data is, even if the path has blanks, accents and backslashes")
+    @DisplayName("say in ASCII where it listens and where its data is, even if the path has blanks and backslashes")
     void file() throws IOException {
-        var data = root.resolve("K\u00e4se und Brot\\data");
+        assertIsWrittenInAscii(root.resolve((ALLOWS_ACCENTS ? "K\u00e4se" : "Wurst") + " und Brot\\data"));
+    }
 
+    @Test
+    @Tag("long")                                // the build server has a locale only for the long command
+    @DisplayName("do that for a path with an accent, too")
+    void accent() throws IOException {
+        assumeTrue(ALLOWS_ACCENTS, "this JVM can't name a path with an accent");
+
+        assertIsWrittenInAscii(root.resolve("K\u00e4se"));
+    }
+
+    private void assertIsWrittenInAscii(Path data) throws IOException {
         var file = NodeSettings.alone(9092).data(data).write(root.resolve("server.properties"));
 
         var read = new Properties();

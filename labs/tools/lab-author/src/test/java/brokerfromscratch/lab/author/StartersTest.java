@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import brokerfromscratch.lab.LabException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ class StartersTest {
 
     @BeforeEach
     void build() throws IOException {
-        repository = SmallRepository.in(folder.resolve("a repository with blanks, é"));
+        var allowsAccents = Charset.forName(System.getProperty("sun.jnu.encoding", "US-ASCII")).newEncoder().canEncode('é');
+        repository = SmallRepository.in(folder.resolve("a repository with blanks, " + (allowsAccents ? "é" : "e")));
     }
 
     @Test
