@@ -145,3 +145,7 @@
     to: "this.replication ="
     replaces: |
       this.replication = new Replication(new Journal(settings.logDir()), state, nodeIds.size());
+
+  - name: keep-written-alone
+    file: Journal.java
+    from: "if (places.subList("

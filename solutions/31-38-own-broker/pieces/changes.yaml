@@ -28,3 +28,6 @@
 12:
   32: [find-offset]
   38: [written-alone, journal-knows-cluster, refuse-before-cutting, journal-alone, journal-in-cluster]
+
+13:
+  38: [written-alone, keep-written-alone]

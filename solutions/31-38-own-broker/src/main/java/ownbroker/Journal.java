@@ -125,6 +125,13 @@ final class Journal {
 
     /** Removes the entries from this index on. */
     void truncate(int index) {
+        // A single broker has acknowledged each entry of term 0, and this may be its only copy.
+        if (places.subList(index, size()).stream().anyMatch(place -> place.term() == 0)) {
+            System.err.println("The broker stops, because the leader lacks entries that a single"
+                + " broker wrote. Did the copy go wrong?\nThis folder keeps them, and still opens"
+                + " alone. Keep the other nodes' folders, too: they may have newer records.");
+            Runtime.getRuntime().halt(1);
+        }
         places.subList(index, size()).clear();
         Disk.runOrStop(() -> file.setLength(end()));
     }
@@ -137,7 +144,8 @@ final class Journal {
             throw new IOException("a single broker wrote the end of the journal in " + folder
                 + ".\nIt still opens alone. A new node of a cluster needs an empty folder."
                 + "\nTo start a cluster with only this data, stop all nodes, create the empty file "
-                + permission + ", and replace each other node's folder with a copy of this one.");
+                + permission + ", and copy this folder to a new one for each other node."
+                + "\nKeep their old folders, which may have newer records.");
         }
     }
 }

@@ -117,9 +117,10 @@ final class Nodes implements AutoCloseable {
 
     /** Tries until the topic exists, because an election can fail the request whether or not it took effect. */
     static void createTopic(Admin admin, String name, int partitions) {
-        await("the topic is created").atMost(TIMEOUT).until(
-            () -> catchThrowable(admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all()::get),
-            failure -> failure == null || failure.getCause() instanceof TopicExistsException);
+        await("the topic is created").atMost(TIMEOUT).until(() -> {
+            var failure = catchThrowable(admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all()::get);
+            return failure == null || failure.getCause() instanceof TopicExistsException;
+        });
     }
 
     /** Returns all values of {@link #READINGS} by their offset. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A journal is written as the terms of its entries, so "110" is from a node that has left its cluster and written alone. */
@@ -75,6 +76,35 @@ class WrittenAloneTest {
                 producer.send(new ProducerRecord<>("readings", "-18.0")).get();
             }
             assertThat(nodes.readings()).isEqualTo(Map.of(0L, "-18.5", 1L, "-18.0"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0", "00, 2", "0012, 2"})
+    @DisplayName("may truncate after a single broker's last entry")
+    void truncates(String terms, int index) throws IOException {
+        var journal = new Journal(folderWith(terms));
+
+        journal.truncate(index);
+
+        assertThat(journal.size()).isEqualTo(index);
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("ends instead of removing a single broker's entries, if the other nodes didn't get their copies")
+    void copyWentWrong(@TempDir Path folder) throws Exception {
+        try (var nodes = new Nodes(folder, 3).start(List.of(2, 3)); var admin = nodes.admin()) {
+            Nodes.createTopic(admin, "newer", 1);
+            var journal = Files.copy(RELEASED, nodes.home(1).resolve("journal"));
+            Files.createFile(nodes.home(1).resolve("copied-2"));
+
+            nodes.launch(List.of(1));
+
+            await().atMost(Nodes.TIMEOUT).until(() -> !nodes.process(1).isAlive());
+            assertThat(nodes.process(1).exitValue()).isEqualTo(1);
+            assertThat(nodes.output(1)).contains("the leader lacks entries that a single broker wrote", "Keep the other");
+            assertThat(journal).hasSameBinaryContentAs(RELEASED);
         }
     }
 
