@@ -791,6 +791,37 @@
         <groups/>
       </properties>
     </profile>
+    <!-- -Pgenerate: only the tests that compare a generated file, and each writes its file first. The book's profile of this
+         name puts the book last, because its pages show the other files. -->
+    <profile>
+      <id>generate</id>
+      <properties>
+        <test>SettingsPageTest#agrees, RequestsPageTest, replication/MovingPictureTest, EverGivenTest, CommandsPageTest,
+          ProtocolPageTest#generated</test>
+        <it.test>CodeHostTest#current</it.test>
+        <excludedGroups/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <checkstyle.skip>true</checkstyle.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <pages.update>true</pages.update>
+                  <given.update>true</given.update>
+                  <commands.update>true</commands.update>
+                  <protocol.update>true</protocol.update>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- -Pcoverage: the tests of all modules add to one file, which `jacoco:report` reads -->
     <profile>
       <id>coverage</id>

@@ -419,6 +419,21 @@
         <excludedGroups/>
       </properties>
     </profile>
+    <!-- see the parent's profile of this name -->
+    <profile>
+      <id>generate</id>
+      <dependencies>
+        <dependency>
+          <!-- only so that it writes protocol.adoc and COMMANDS.md before -->
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>author</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <properties>
+        <book.update>true</book.update>
+      </properties>
+    </profile>
     <!-- The linter and the type checker for the player. Only they need Node.js; npx keeps them outside of the repository. -->
     <profile>
       <id>long</id>

@@ -28,8 +28,7 @@ final class GeneratedTables {
         if (Boolean.getBoolean("pages.update")) {
             Files.writeString(page, expected);
         }
-        assertThat(page).usingCharset(StandardCharsets.UTF_8).as("to write the tables again: mvn -pl mini-broker -am test "
-                + "\"-Dtest=SettingsPageTest,RequestsPageTest\" \"-Dpages.update\"").hasContent(expected);
+        assertThat(page).as("stale file; run: mvn verify -Pgenerate").usingCharset(StandardCharsets.UTF_8).hasContent(expected);
     }
 
     private static String markdown(List<List<String>> rows) {

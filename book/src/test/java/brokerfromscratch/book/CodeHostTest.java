@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("On a code host, the book")
 class CodeHostTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
-    private static final String STALE = "stale files; run: mvn -pl book -am verify -Dtest=CodeHostTest \"-Dbook.update\"";
+    private static final String STALE = "stale files; run: mvn verify -Pgenerate";
     private static final Map<Path, Page> CONVERTED = new TreeMap<>();
 
     private static Asciidoctor asciidoctor;

@@ -1,8 +1,10 @@
 package brokerfromscratch.lab.author;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import brokerfromscratch.lab.marks.StandIns;
 import brokerfromscratch.testkit.outside.Needed;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -54,7 +56,7 @@ class ProtocolPageTest {
             Files.writeString(PAGE, page);
         }
 
-        assertThat(PAGE).as("-Dprotocol.update writes the page again").hasContent(page);
+        assertThat(PAGE).as("stale file; run: mvn verify -Pgenerate").usingCharset(UTF_8).hasContent(page);
     }
 
     @Test
@@ -115,7 +117,7 @@ class ProtocolPageTest {
         var texts = new StringBuilder(page);
         try (var chapters = Files.newDirectoryStream(PAGE.resolveSibling("chapters"), "3[1-8]-*.adoc")) {
             for (var chapter : chapters) {
-                texts.append(Files.readString(chapter));
+                texts.append(StandIns.removedFrom(Files.readString(chapter)));     // those are generated after this page
             }
         }
         var words = Set.copyOf(Arrays.asList(texts.toString().split("\\W+")));

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.main;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,7 +27,7 @@ class CommandsPageTest {
             Files.writeString(PAGE, expected);
         }
 
-        assertThat(PAGE).as("\"-Dcommands.update\" writes the page again").hasContent(expected);
+        assertThat(PAGE).as("stale file; run: mvn verify -Pgenerate").usingCharset(UTF_8).hasContent(expected);
     }
 
     private static String allCommands() {

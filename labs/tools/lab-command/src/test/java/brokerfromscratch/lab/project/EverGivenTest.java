@@ -24,7 +24,7 @@ class EverGivenTest {
 
     @Test
     @Tag("long")
-    @DisplayName("has today's pieces and stubs; \"-Dgiven.update\" adds them")
+    @DisplayName("has today's pieces and stubs")
     void isComplete() throws IOException {
         var file = MODULE.resolve(OurCode.EVER_GIVEN);
         var listed = new TreeMap<String, Set<String>>();
@@ -42,10 +42,10 @@ class EverGivenTest {
                 .forEach(listed.computeIfAbsent(paths.get(text), any -> new TreeSet<>())::add));
         var lines = listed.entrySet().stream().map(each -> each.getKey() + " " + String.join(" ", each.getValue())).toList();
         if (System.getProperty("given.update") != null) {
-            Files.write(file, lines);
+            Files.writeString(file, String.join("\n", lines) + "\n");
         }
 
-        assertThat(lines.equals(Files.readAllLines(file))).as("%s is up to date; see CONTRIBUTING.md", file).isTrue();
+        assertThat(lines.equals(Files.readAllLines(file))).as("%s is stale; run: mvn verify -Pgenerate", file).isTrue();
     }
 
     private static Stream<String> keysIn(Part part, List<String> tasks) {
