@@ -1,5 +1,6 @@
 # Runs the README's two commands on each system, and the long command on Linux. If they pass on Linux, it publishes the
 # book with the manuals and the Javadoc from main, and attaches the jars, the PDFs and the archive for classes to a tag.
+# No job runs unless the repository variable RUN_WORKFLOW is true, because readers push this file to their own repositories.
 # See "Releases" in CONTRIBUTING.md.
 name: build
 
@@ -14,6 +15,7 @@ permissions:
 
 jobs:
   linux:
+    if: vars.RUN_WORKFLOW == 'true'
     strategy:
       fail-fast: false
       matrix:
@@ -44,6 +46,7 @@ jobs:
             target/lab/*.log
 
   macos-and-windows:
+    if: vars.RUN_WORKFLOW == 'true'
     strategy:
       fail-fast: false
       matrix:
@@ -74,7 +77,7 @@ jobs:
             target/lab/*.log
 
   site:
-    if: github.ref == 'refs/heads/main'
+    if: vars.RUN_WORKFLOW == 'true' && github.ref == 'refs/heads/main'
     needs: linux
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -101,7 +104,7 @@ jobs:
         uses: actions/deploy-pages@v5
 
   release:
-    if: github.ref_type == 'tag'
+    if: vars.RUN_WORKFLOW == 'true' && github.ref_type == 'tag'
     needs: linux
     runs-on: ubuntu-latest
     timeout-minutes: 60
