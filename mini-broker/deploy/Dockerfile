@@ -12,15 +12,16 @@ FROM ${JDK_IMAGE} AS java
 ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.crypto.ec,jdk.unsupported
 # java.desktop has java.beans, without which the exporter cannot read its rules
 ARG FOR_EXPORTER=java.desktop,java.instrument,jdk.httpserver,jdk.management
+# jlink needs a new folder, and Temurin's own JDK is in /opt/java
 RUN jlink --add-modules $FOR_BROKER,$FOR_EXPORTER \
-        --no-header-files --no-man-pages --output /opt/java
+        --no-header-files --no-man-pages --output /opt/runtime
 # Two small programs for Kubernetes, and a copy of the probe, which starts faster if it need not open the large jar.
 COPY target/mini-broker.jar deploy/image/*.java /opt/sources/
 RUN javac -proc:none -cp /opt/sources/mini-broker.jar -d /opt/tools /opt/sources/*.java \
     && cd /opt/tools && jar -xf /opt/sources/mini-broker.jar minibroker/HealthProbe.class
 
 FROM ${BASE_IMAGE}
-COPY --from=java /opt/java /opt/java
+COPY --from=java /opt/runtime /opt/java
 ENV PATH=/opt/java/bin:$PATH
 WORKDIR /opt/mini-broker
 COPY target/mini-broker.jar config/jvm.options deploy/image/broker deploy/image/probe deploy/image/witness ./
@@ -35,7 +36,7 @@ COPY deploy/image/server.properties /mnt/shared/config/
 # slow machine; the broker then does without.
 RUN java -Xshare:dump -Xlog:disable \
     && timeout -s KILL 180 java -XX:ArchiveClassesAtExit=mini-broker.jsa -Xlog:disable \
-        -jar /opt/mini-broker/mini-broker.jar --rehearse \
+        -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -jar /opt/mini-broker/mini-broker.jar --rehearse \
     || { rm -f mini-broker.jsa; echo "This image has no class archive, so its broker starts more slowly."; }
 
 # A number instead of a name, because Kubernetes cannot see from a name that the user is not root.
