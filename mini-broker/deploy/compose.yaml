@@ -161,6 +161,8 @@ services:
       KARAPACE_LOG_LEVEL: INFO
       KARAPACE_KARAPACE_REST: "true"
       KARAPACE_REGISTRY_HOST: schema-registry
+      # With the default, 1, a record that the proxy has acknowledged can be lost with its leader.
+      KARAPACE_PRODUCER_ACKS: all
 
   zookeeper-1:
     <<: *zookeeper
