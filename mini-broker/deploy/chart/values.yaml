@@ -9,7 +9,7 @@ coordination: raft
 # The chart's servers also follow storage.className, imagePullSecrets, and the values from antiAffinity to priorityClassName.
 zookeeper:
   connect: ""                       # an ensemble that exists: host:2181,host:2181/optional-path
-  image: zookeeper:3.9.6
+  image: zookeeper:3.9
   storageSize: 2Gi
   resources:
     requests: {cpu: 100m}
