@@ -33,8 +33,14 @@ public final class Partitions implements PartitionListener {
      *
      * @param log         null if it could not be opened because of a disk error, or if that is still to be done
      * @param leaderEpoch the epoch of the current leader, whichever broker that is
+     * @param opening     true while the log only waits for its turn to be opened, see {@link UnopenedLogs}
      */
-    public record Hosted(TopicIdPartition partition, PartitionLog log, int leaderEpoch, boolean leading) {
+    public record Hosted(TopicIdPartition partition, PartitionLog log, int leaderEpoch, boolean leading, boolean opening) {
+        /** A partition whose log is open, or has failed. */
+        public Hosted(TopicIdPartition partition, PartitionLog log, int leaderEpoch, boolean leading) {
+            this(partition, log, leaderEpoch, leading, false);
+        }
+
         /**
          * Returns {@code NONE} if a client may use this broker as the leader, or else the error for it. The order of the checks
          * is part of the protocol.
@@ -49,8 +55,8 @@ public final class Partitions implements PartitionListener {
             if (currentLeaderEpoch > leaderEpoch) {
                 return Errors.UNKNOWN_LEADER_EPOCH;                     // this broker has old metadata; the client should retry
             }
-            if (!leading) {
-                return Errors.NOT_LEADER_OR_FOLLOWER;
+            if (!leading || opening) {
+                return Errors.NOT_LEADER_OR_FOLLOWER;                   // a new leader serves only once its log is open
             }
             return log == null ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
         }
@@ -131,7 +137,7 @@ public final class Partitions implements PartitionListener {
     @Override
     public void leading(TopicIdPartition partition, int leaderEpoch) {
         var log = logOf(partition);
-        host(new Hosted(partition, log, leaderEpoch, true));
+        host(partition, log, leaderEpoch, true);
         if (log != null) {
             advance(log);
         }
@@ -149,7 +155,7 @@ public final class Partitions implements PartitionListener {
 
     @Override
     public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
-        host(new Hosted(partition, logOf(partition), leaderEpoch, false));
+        host(partition, logOf(partition), leaderEpoch, false);
     }
 
     @Override
@@ -175,6 +181,10 @@ public final class Partitions implements PartitionListener {
     public void directoryFailed(TopicIdPartition partition) {
         offline.forget(partition);
         unopened.forget(partition);
+        markFailed(partition);
+    }
+
+    private void markFailed(TopicIdPartition partition) {
         hosted.computeIfPresent(partition, (same, was) -> new Hosted(partition, null, was.leaderEpoch(), was.leading()));
         watchers.forEach(watcher -> watcher.accept(partition));              // waiting requests get their errors
     }
@@ -187,9 +197,10 @@ public final class Partitions implements PartitionListener {
         }
     }
 
-    private void host(Hosted now) {
-        hosted.put(now.partition(), now);
-        byTopic.computeIfAbsent(now.partition().topic(), topic -> new LinkedHashSet<>()).add(now.partition());
+    private void host(TopicIdPartition partition, PartitionLog log, int leaderEpoch, boolean leading) {
+        var opening = log == null && unopened.isWaiting(partition) && !offline.contains(partition);
+        hosted.put(partition, new Hosted(partition, log, leaderEpoch, leading, opening));
+        byTopic.computeIfAbsent(partition.topic(), topic -> new LinkedHashSet<>()).add(partition);
     }
 
     private PartitionLog logOf(TopicIdPartition partition) {
@@ -213,6 +224,7 @@ public final class Partitions implements PartitionListener {
             open(partition);
         } catch (IOException e) {
             offline.refused(partition, 0, e);
+            markFailed(partition);
         }
     }
 

@@ -59,6 +59,10 @@ final class UnopenedLogs {
         }
     }
 
+    boolean isWaiting(TopicIdPartition partition) {
+        return waiting.contains(partition);
+    }
+
     void forget(TopicIdPartition partition) {
         waiting.remove(partition);
     }
