@@ -2,6 +2,7 @@ package minibroker;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.security.Security;
 import java.text.SimpleDateFormat;
@@ -61,6 +62,9 @@ public final class BrokerMain {
             }
         } catch (ConfigException | IOException e) {
             printWithTime("mini-broker cannot start: " + e.getMessage());
+            if (fromEnvironment && e instanceof AccessDeniedException) {
+                printWithTime("The image runs as user 10001. Mount a named volume, or give your folder to that user with chown.");
+            }
             System.exit(1);
         } catch (UncheckedIOException e) {                       // its data folder was deleted, for example
             printWithTime("mini-broker had to stop: " + e.getMessage() + " (" + e.getCause() + ")");

@@ -3,6 +3,7 @@ package minibroker.runtime;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -55,9 +56,21 @@ public final class DirectoryStorage implements Storage {
     private static void createRoot(Path root) throws IOException {
         try {
             Files.createDirectories(root);
+        } catch (AccessDeniedException e) {
+            throw withRemedy(root, e);
         } catch (FileSystemException e) {
             throw new IOException(root + " is no directory, and none can be made there: " + e, e);
         }
+    }
+
+    /** Adds the reason and the remedy, because Java's message for a missing permission is only the name of the file. */
+    static FileSystemException withRemedy(Path root, FileSystemException e) {
+        var remedy = ". Make " + root + " and everything in it writable for the broker's user, or change log.dirs";
+        var explained = e instanceof AccessDeniedException
+            ? new AccessDeniedException(e.getFile(), e.getOtherFile(), "permission denied" + remedy)
+            : new FileSystemException(e.getFile(), e.getOtherFile(), e.getReason() + remedy);
+        explained.initCause(e);
+        return explained;
     }
 
     /** Returns the real path, or the one that the directory will have when it exists. */
@@ -70,12 +83,20 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public StorageFile open(String name) throws IOException {
-        var file = new ChannelFile(name, FileChannel.open(resolveToChange(name), CREATE, READ, WRITE), openFiles::remove);
+        var file = new ChannelFile(name, openChannel(name), openFiles::remove);
         openFiles.add(file);
         if (abandoned) {
             file.close();                  // another thread has called abandon just now, and may have missed this file
         }
         return file;
+    }
+
+    private FileChannel openChannel(String name) throws IOException {
+        try {
+            return FileChannel.open(resolveToChange(name), CREATE, READ, WRITE);
+        } catch (AccessDeniedException e) {
+            throw withRemedy(root, e);
+        }
     }
 
     /** Opens any file for a tool that only reads it. The caller owns one reference. */
@@ -92,6 +113,8 @@ public final class DirectoryStorage implements Storage {
     public List<String> list(String directory) throws IOException {
         try (var entries = Files.list(resolve(directory))) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        } catch (AccessDeniedException e) {
+            throw withRemedy(root, e);
         }
     }
 
@@ -100,7 +123,11 @@ public final class DirectoryStorage implements Storage {
         if (name.isEmpty()) {
             createRoot(resolveToChange(name));
         } else if (Files.isDirectory(root)) {
-            Files.createDirectories(resolveToChange(name));
+            try {
+                Files.createDirectories(resolveToChange(name));
+            } catch (AccessDeniedException e) {
+                throw withRemedy(root, e);
+            }
         } else {
             throw new NoSuchFileException(root.toString());      // a new one would be in the way when the old one is put back
         }
@@ -116,6 +143,8 @@ public final class DirectoryStorage implements Storage {
             Files.walkFileTree(doomed, new DeleteEverything());
         } catch (NoSuchFileException e) {
             // There is nothing to delete.
+        } catch (AccessDeniedException e) {
+            throw withRemedy(root, e);
         }
     }
 
@@ -136,7 +165,11 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public Closeable lock(String name) throws IOException {
-        return DirectoryLock.take(resolveToChange(name));
+        try {
+            return DirectoryLock.take(resolveToChange(name));
+        } catch (FileSystemException e) {      // this is a broker's first write, so a read-only disk fails here, too
+            throw e instanceof AccessDeniedException || e.getReason() != null ? withRemedy(root, e) : e;
+        }
     }
 
     @Override
