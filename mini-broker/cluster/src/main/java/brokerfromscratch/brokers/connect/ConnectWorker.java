@@ -32,6 +32,10 @@ public final class ConnectWorker implements AutoCloseable {
         process = new ConnectProcess("the worker", folder.resolve("worker.log"),
             "org.apache.kafka.connect.cli.ConnectDistributed", settingsFile.toString());
         var settings = defaults();
+        if (!more.containsKey("plugin.path")) {
+            // Kafka's own connectors have service manifests, which saves scanning all jars. Older connectors have none.
+            settings.put("plugin.discovery", "service_load");
+        }
         settings.putAll(more);
         settings.putAll(Map.of("bootstrap.servers", bootstrapServers, "listeners", url));
         try (var out = Files.newOutputStream(settingsFile)) {
@@ -43,8 +47,7 @@ public final class ConnectWorker implements AutoCloseable {
         var settings = new Properties();
         settings.putAll(Map.of("group.id", "connect", "key.converter", STRINGS, "value.converter", STRINGS,
             "offset.flush.interval.ms", "10000",
-            "scheduled.rebalance.max.delay.ms", "0",              // or the tasks of a killed worker wait for five minutes
-            "plugin.discovery", "service_load"));                 // without scanning all jars
+            "scheduled.rebalance.max.delay.ms", "0"));            // or the tasks of a killed worker wait for five minutes
         Map.of("config", "connect-configs", "offset", "connect-offsets", "status", "connect-status").forEach((kind, topic) -> {
             settings.put(kind + ".storage.topic", topic);
             settings.put(kind + ".storage.replication.factor", "-1");       // the default of the brokers
