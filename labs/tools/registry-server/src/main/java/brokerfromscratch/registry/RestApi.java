@@ -72,7 +72,7 @@ final class RestApi implements AutoCloseable {
     /** The parameter {@code subject} only chooses a context, and there is just one. */
     private void schemas(RoutesConfig routes) {
         routes.get("/schemas/types", json(request -> List.of("AVRO"), ""));
-        routes.get("/schemas/ids/{id}", json(request -> described(registry.schema(request.id())), "subject"));
+        routes.get("/schemas/ids/{id}", json(this::schemaById, "subject includeSubjects"));
         routes.get("/schemas/ids/{id}/schema", json(request -> raw(registry.schema(request.id())), "subject"));
         routes.get("/schemas/ids/{id}/subjects", json(request ->
             request.page(uses(request).map(Version::subject).distinct()), "subject deleted offset limit"));
@@ -117,6 +117,15 @@ final class RestApi implements AutoCloseable {
 
     private Version version(Request request) {
         return registry.version(request.subject(), request.version(), request.flag("deleted"));
+    }
+
+    /** Karapace's REST proxy asks for the subjects, to check that the schema belongs to the topic it writes to. */
+    private ObjectNode schemaById(Request request) {
+        var schema = described(registry.schema(request.id()));
+        if (request.flag("includeSubjects")) {
+            uses(request).map(Version::subject).distinct().forEach(schema.putArray("subjects")::add);
+        }
+        return schema;
     }
 
     private Stream<Version> uses(Request request) {

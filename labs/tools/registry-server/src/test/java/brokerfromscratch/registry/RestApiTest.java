@@ -111,6 +111,17 @@ class RestApiTest {
     }
 
     @Test
+    @DisplayName("adds a schema's subjects if asked in the way of Karapace's REST proxy")
+    void includeSubjects() throws Exception {
+        var schema = "{\"type\":\"fixed\",\"name\":\"Seal\",\"size\":4}";
+        var path = "/schemas/ids/" + register("seals-key", schema).replaceAll("200 |\\D", "");
+        register("seals-value", schema);
+
+        assertThat(send("GET", path + "?includeSubjects=True", "")).contains("Seal", "'subjects':['seals-key','seals-value']");
+        assertThat(send("GET", path, "")).contains("Seal").doesNotContain("subjects");
+    }
+
+    @Test
     @DisplayName("lets a schema refer to another subject, and keeps that version while it is used")
     void references() throws Exception {
         registry.register("place", "{\"type\":\"enum\",\"name\":\"port.Place\",\"symbols\":[\"QUAY\"]}");
