@@ -76,6 +76,49 @@ jobs:
             **/target/stories
             target/lab/*.log
 
+  # The manuals' Docker commands, on the real base images. See "What is tested" in mini-broker/deploy/README.md.
+  docker:
+    if: vars.RUN_WORKFLOW == 'true'
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: bash -euo pipefail {0}
+    env:
+      COMPOSE_FILE: mini-broker/deploy/compose.yaml
+      COMPOSE_PROFILES: registry
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Build the jars, and download Kafka's tools
+        run: |
+          ./lab kafka --yes topics --version
+          mvn -B -ntp -Dlab.jars -pl mini-broker/junit -am install
+          mvn -B -ntp -f labs/31-38-own-broker -DskipTests package
+          mvn -B -ntp -f labs/take-it-to-work -DskipTests package
+      - name: Build the images
+        run: |
+          docker build -t mini-broker -f mini-broker/deploy/Dockerfile mini-broker
+          docker build -t my-broker:1 -f labs/31-38-own-broker/deploy/Dockerfile labs/31-38-own-broker
+          docker build -t my-clients:1 -f labs/31-38-own-broker/deploy/clients/Dockerfile .
+          docker build -t shipping:1 labs/take-it-to-work
+      - name: Start Compose, write a record through its REST proxy, and read it from a broker
+        run: |
+          docker compose up --build --wait --wait-timeout 300
+          ./lab kafka topics --bootstrap-server 127.0.0.1:19092 --create --topic doors
+          curl --fail-with-body --retry 5 --retry-all-errors http://127.0.0.1:8082/topics/doors \
+            -H 'Content-Type: application/vnd.kafka.json.v2+json' -d '{"records": [{"value": "c7 is open"}]}'
+          ./lab kafka console-consumer --bootstrap-server 127.0.0.1:29092 --topic doors --from-beginning \
+            --max-messages 1 --timeout-ms 60000 | grep -F 'c7 is open'
+      - if: failure()
+        run: docker compose logs
+      - run: docker compose down --volumes
+      - run: mvn -B -ntp -f labs/take-it-to-work test -Ptestcontainers
+
   site:
     if: vars.RUN_WORKFLOW == 'true' && github.ref == 'refs/heads/main'
     needs: linux
