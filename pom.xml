@@ -776,6 +776,7 @@
       <modules>
         <!-- it has no parent, so all its tests run -->
         <module>labs/take-it-to-work</module>
+        <module>labs/take-it-to-work/cassandra</module>
         <module>labs/tools/playground-compiler</module>
         <module>labs/tools/archive-proof</module>
       </modules>
