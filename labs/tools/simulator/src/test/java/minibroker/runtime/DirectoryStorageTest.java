@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +34,22 @@ class DirectoryStorageTest extends StorageContract {
     @AfterEach
     void closeFiles() {
         storage.abandon();
+    }
+
+    @Test
+    @DisplayName("is named, with a remedy, if its lock file cannot be written")
+    void lockNotWritable() throws IOException {
+        storage().createDirectory(".lock");                  // unlike a missing permission, this stops root, too
+        assertThatIOException().isThrownBy(() -> storage.lock(".lock"))
+            .withMessageContainingAll("Make " + directory.resolve("data").toRealPath() + " and", "writable", "log.dirs");
+    }
+
+    @Test
+    @DisplayName("gives the reason that Java leaves out when a permission is missing")
+    void permissionDenied() throws IOException {
+        var root = Path.of(storage().location());
+        assertThat(DirectoryStorage.withRemedy(root, new AccessDeniedException(".lock")))
+            .isInstanceOf(AccessDeniedException.class).hasMessageStartingWith(".lock: permission denied. Make " + root);
     }
 
     @Test
