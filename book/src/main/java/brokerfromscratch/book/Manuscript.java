@@ -60,13 +60,21 @@ final class Manuscript {
         whole.append(included(List.of(Volume.THIN_PREFACE)));
         whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
         for (var part : sources.course().parts()) {
-            whole.append(part(part.key(), titleInVolume(part, part.title()), Sources.pagesOf(part).toList()));
+            whole.append(part(part.key(), titleInVolume(part, part.title()), pagesOf(part)));
             if (part.leadsToTheEnding()) {
                 whole.append(part("ending", titleInVolume(part, Sources.ENDING), sources.ending()));
             }
         }
         whole.append(part("back", "At the back", sources.appendices()));
         return whole.toString();
+    }
+
+    /** The thin volume prints the chapters that it shares after the exam, and not in their own parts. */
+    private List<Path> pagesOf(Course.Part part) {
+        if (volume != Volume.THIN) {
+            return Sources.pagesOf(part).toList();
+        }
+        return part.buildsTheSmallBroker() ? Sources.withSharedChapters(part).toList() : List.of();
     }
 
     /** A book has no level above its parts, so where both volumes are in one file, each part names its volume. */

@@ -2,7 +2,6 @@ package brokerfromscratch.book;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,13 +45,12 @@ final class Navigation {
             .collect(Collectors.joining("", "<ul>\n", "</ul>\n"));
     }
 
-    /** The course is never folded. Two of the subjects that follow it are chapters of the second volume. */
+    /** The course is never folded. Most of the subjects that follow it are chapters of the second volume. */
     private String firstVolume(Page here) {
         var part = sources.course().parts().stream().filter(Course.Part::buildsTheSmallBroker).findFirst().orElseThrow();
         return heading(Volume.THIN) + "<ol>\n" + unnumbered(part.opening(), "Start here", here) + chapters(part, here)
-            + subject("12-word-count", "Then: stream processing", here)
-            + subject("19-high-availability", "Then: high availability", here)
-            + unnumbered(Sources.ON_KUBERNETES, "Then: Kubernetes", here) + unnumbered(part.questions(), "Questions", here)
+            + Sources.AFTER_THE_EXAM.stream().map(subject -> subject(subject, here)).collect(Collectors.joining())
+            + unnumbered(part.questions(), "Questions", here)
             + unnumbered(ProgramFiles.PAGE, "The finished program", here) + "</ol>\n";
     }
 
@@ -79,9 +77,12 @@ final class Navigation {
         return "<details%s><summary>%s</summary>\n%s</details>\n".formatted(isOpen ? " open" : "", Html.escaped(title), content);
     }
 
-    /** Returns a second link to a chapter. Only the chapter's own entry is marked as the current page. */
-    private static String subject(String chapter, String text, Page here) {
-        return UNNUMBERED.formatted("<a href=\"%schapters/%s.html\">%s</a>".formatted(here.toRoot(), chapter, text));
+    /** A chapter has its own entry in the second volume, and only that one is marked as the current page. */
+    private String subject(Sources.Subject subject, Page here) {
+        var text = "Then: " + subject.name();
+        return Sources.isInBothVolumes(subject.page())
+            ? UNNUMBERED.formatted("<a href=\"%s\">%s</a>".formatted(here.toRoot() + Sources.target(subject.page()), text))
+            : unnumbered(subject.page(), text, here);
     }
 
     private String titled(String title, List<Page> some, Page here) {
@@ -122,21 +123,15 @@ final class Navigation {
         return "<a href=\"%s\"%s>%s</a>".formatted(here.toRoot() + to.target(), current, Html.escaped(text));
     }
 
-    String wayOn(Page here) {
-        var at = inOrder.indexOf(here);
-        var links = new ArrayList<String>();
-        if (at > 0) {
-            links.add(step("prev", "Before", inOrder.get(at - 1), here));
-        }
-        if (at + 1 < inOrder.size()) {
-            links.add(step("next", "Next", inOrder.get(at + 1), here));
-        }
-        return String.join("\n", links);
+    String wayOn(Page here) throws IOException {
+        return Stream.concat(sources.before(here.source()).stream().map(previous -> step("prev", previous, here)),
+            sources.after(here.source()).stream().map(next -> step("next", next, here))).collect(Collectors.joining("\n"));
     }
 
-    private String step(String relation, String word, Page to, Page here) {
+    private String step(String relation, Sources.Neighbour neighbour, Page here) {
+        var to = pages.get(neighbour.page());
         return "<a rel=\"%s\" class=\"%1$s\" href=\"%s\"><span>%s</span>%s</a>"
-            .formatted(relation, here.toRoot() + to.target(), word, Html.escaped(to.title()));
+            .formatted(relation, here.toRoot() + to.target(), neighbour.label(), Html.escaped(to.title()));
     }
 
     /** Returns the list of sections and tasks if {@code page}, which may be null, is the current one. */

@@ -18,8 +18,13 @@ record Sources(Path root, Course course) {
     /** The title of the pages that follow the part on production. They have no lab, so they belong to none of its parts. */
     static final String ENDING = "Your application in production";
     static final Path OUTLINE = Path.of("book", "outline.adoc");
-    /** Follows the last chapter on the small broker. */
     static final Path ON_KUBERNETES = Path.of("book", "own-broker-on-kubernetes.adoc");
+    /** The pages that follow the small broker's last chapter. The chapters among them also have a place in volume 2. */
+    static final List<Subject> AFTER_THE_EXAM = List.of(
+        new Subject("stream processing", Path.of("book", "chapters", "12-word-count.adoc")),
+        new Subject("high availability", Path.of("book", "chapters", "19-high-availability.adoc")),
+        new Subject("Kubernetes", ON_KUBERNETES),
+        new Subject("the Kubernetes lab", Path.of("book", "chapters", "26-kubernetes.adoc")));
 
     private static final List<String> FIRST_PAGES = List.of("index.adoc", "preface.adoc", "playground.adoc");
     private static final List<String> ENDING_PAGES = List.of("take-it-to-work.adoc", "streams-in-production.adoc");
@@ -28,6 +33,11 @@ record Sources(Path root, Course course) {
         "then-and-now.adoc", "word-count-in-three-terminals.adoc", "one-hour-in-jshell.adoc", "connect.adoc", "errors.adoc",
         "runbooks.adoc", "learning-with-an-assistant.adoc", "teaching.adoc", "grading.adoc", "jshell.adoc", "protocol.adoc",
         "further-reading.adoc", "glossary.adoc");
+
+    record Subject(String name, Path page) {}
+
+    /** A link from the end of a page to the one before or after it. */
+    record Neighbour(String label, Path page) {}
 
     static Sources of(Path root) throws IOException {
         return new Sources(root, Course.read(root.resolve(OUTLINE)));
@@ -39,13 +49,56 @@ record Sources(Path root, Course course) {
         pages.add(OUTLINE);
         pages.addAll(beforeYouStart());
         for (var part : course.parts()) {
-            pagesOf(part).filter(page -> Files.exists(root.resolve(page)) && pageFor(page).equals(page)).forEach(pages::add);
+            pagesOf(part).filter(this::isPage).forEach(pages::add);
             if (part.leadsToTheEnding()) {
                 pages.addAll(ending());
             }
         }
         pages.addAll(appendices());
         return pages;
+    }
+
+    /** Returns the next page, or one for each volume if the page is in both. */
+    List<Neighbour> after(Path page) throws IOException {
+        var inVolume1 = neighbour(volume1(), page, 1);
+        var inTheBook = neighbour(pages(), page, 1);
+        if (isInBothVolumes(page)) {
+            return List.of(new Neighbour("Next in volume 1", inVolume1.orElseThrow()),
+                new Neighbour("Next in volume 2", inTheBook.orElseThrow()));
+        }
+        return inVolume1.or(() -> inTheBook).map(next -> new Neighbour("Next", next)).stream().toList();
+    }
+
+    Optional<Neighbour> before(Path page) throws IOException {
+        var inTheBook = neighbour(pages(), page, -1);
+        if (isInBothVolumes(page)) {
+            return inTheBook.map(previous -> new Neighbour("Before in volume 2", previous));
+        }
+        return neighbour(volume1(), page, -1).or(() -> inTheBook).map(previous -> new Neighbour("Before", previous));
+    }
+
+    private static Optional<Path> neighbour(List<Path> order, Path page, int distance) {
+        var at = order.indexOf(page) + distance;
+        return order.contains(page) && at >= 0 && at < order.size() ? Optional.of(order.get(at)) : Optional.empty();
+    }
+
+    private List<Path> volume1() {
+        return course.parts().stream().filter(Course.Part::buildsTheSmallBroker).flatMap(Sources::withSharedChapters)
+            .filter(this::isPage).toList();
+    }
+
+    private boolean isPage(Path source) {
+        return Files.exists(root.resolve(source)) && pageFor(source).equals(source);
+    }
+
+    static boolean isInBothVolumes(Path chapter) {
+        return !chapter.equals(ON_KUBERNETES) && AFTER_THE_EXAM.stream().map(Subject::page).anyMatch(chapter::equals);
+    }
+
+    /** Like {@link #pagesOf}, but the small broker's part also gets the chapters that it shares with volume 2. */
+    static Stream<Path> withSharedChapters(Course.Part part) {
+        return pagesOf(part)
+            .flatMap(page -> page.equals(ON_KUBERNETES) ? AFTER_THE_EXAM.stream().map(Subject::page) : Stream.of(page));
     }
 
     /** Returns the pages that a part can have, whether their files exist or not. */

@@ -54,7 +54,7 @@ enum Volume {
         if (page.equals(THIN_PREFACE)) {
             return this == THIN;
         }
-        if (this == ALL || IN_BOTH.contains(page)) {
+        if (this == ALL || IN_BOTH.contains(page) || Sources.isInBothVolumes(page)) {
             return true;
         }
         var isOfTheSmallBroker = page.equals(PROTOCOL)

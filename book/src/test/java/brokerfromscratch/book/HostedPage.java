@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds what a code host can't show in a page, and gives each such block its {@linkplain StandIns stand-in}. */
 record HostedPage(Sources sources, HostedListings listings, HostedMacros macros, HostedPictures pictures) {
@@ -60,14 +61,14 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
 
     /** Returns the site's box with the routes, and a link to the next page. A manual has neither. */
     private String wayOn(Path page) throws IOException {
-        var pages = sources.pages();
-        if (!pages.contains(page)) {
+        if (!sources.pages().contains(page)) {
             return "";
         }
         var routes = new Signposts(sources.root()).after(page);
-        var next = pages.stream().skip(pages.indexOf(page) + 1L).findFirst()
-            .map(each -> " · Next in the book's order: xref:%s[%s]".formatted(Sources.linkTo(each, page), sources.titleOf(each)));
+        var next = sources.after(page).stream().map(each -> " · %s: xref:%s[%s]".formatted(
+            each.label().equals("Next") ? "Next in the book's order" : each.label(), Sources.linkTo(each.page(), page),
+            sources.titleOf(each.page()))).collect(Collectors.joining());
         return StandIns.added("\n'''%s\nxref:%s[All chapters]%s\n"
-            .formatted(routes.isEmpty() ? "\n" : routes, Sources.linkTo(Sources.OUTLINE, page), next.orElse("")));
+            .formatted(routes.isEmpty() ? "\n" : routes, Sources.linkTo(Sources.OUTLINE, page), next));
     }
 }

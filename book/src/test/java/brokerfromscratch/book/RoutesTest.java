@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.Route;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The routes of course.yaml")
 class RoutesTest {
@@ -84,6 +86,32 @@ class RoutesTest {
             assertThat(new Signposts(ROOT).after(page).lines()).filteredOn(line -> line.contains("the route from scratch"))
                 .singleElement().asString().contains(pages.get(i));
         }
+    }
+
+    @Test
+    @DisplayName("have the same order after the exam as volume 1's links to the next page, and as its PDF")
+    void volume1(@TempDir Path work) throws IOException {
+        var sources = Sources.of(ROOT);
+        var pages = Stream.of("chapters/38-own-failures", "chapters/12-word-count", "chapters/19-high-availability",
+            "own-broker-on-kubernetes", "chapters/26-kubernetes", "parts/viii-questions")
+            .map(name -> "book/" + name + ".adoc").toList();
+
+        for (int i = 1; i < pages.size(); i++) {
+            assertThat(sources.after(Path.of(pages.get(i - 1))).get(0).page()).isEqualTo(Path.of(pages.get(i)));
+        }
+        assertThat(found("include::(.+)\\[", Files.readString(new Manuscript(sources, Volume.THIN).writeTo(work, ""))))
+            .containsSequence(pages).doesNotHaveDuplicates();
+    }
+
+    @Test
+    @DisplayName("leave a chapter of both volumes its place in volume 2")
+    void volume2() throws IOException {
+        var sources = Sources.of(ROOT);
+        var kubernetes = Path.of("book/chapters/26-kubernetes.adoc");
+
+        assertThat(sources.after(kubernetes))
+            .endsWith(new Sources.Neighbour("Next in volume 2", kubernetes.resolveSibling("27-security.adoc")));
+        assertThat(Volume.LARGE.has(kubernetes, sources.course())).isTrue();
     }
 
     @Test
