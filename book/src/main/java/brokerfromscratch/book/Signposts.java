@@ -28,6 +28,8 @@ final class Signposts extends Treeprocessor {
     private static final Path CHAPTERS = BOOK.resolve("chapters");
     /** A command that leads to a page. The group is a chapter's number or another page's name. */
     private static final Pattern OPENS_A_PAGE = Pattern.compile("(?:book|start) (.+)");
+    /** More would not make a readable sentence, and each offered page names the one after it. */
+    private static final int MOST_OFFERS = 4;
 
     private final Path root;
 
@@ -75,7 +77,8 @@ final class Signposts extends Treeprocessor {
     }
 
     private String finale(Map<?, ?> route, Path page) {
-        var offers = entries(route.get("then")).map(offer -> offer(offer, page)).collect(Collectors.joining(", then "));
+        var offers = entries(route.get("then")).limit(MOST_OFFERS).map(offer -> offer(offer, page))
+            .collect(Collectors.joining(", then "));
         return "this was the last lab. In its finale, %s: `./lab %s`. After that, go on with %s.".formatted(route.get("shows"),
             route.get("end"), offers.isEmpty() ? "xref:../index.adoc#routes[another route]" : offers);
     }

@@ -69,22 +69,36 @@ class RoutesTest {
                     .asString().contains(i + 1 < files.size() ? "xref:" + files.get(i + 1) : "./lab " + route.end());
             }
         }
-        assertThat(signposts("03-partition-log.adoc")).as("on no route").isEmpty();
+        assertThat(signposts("04-wire.adoc")).as("on no route").isEmpty();
     }
 
     @Test
     @DisplayName("lead on after the exam in one order: in chapter 38's ending, in its signpost, and from page to page")
     void afterTheExam() throws IOException {
         var pages = List.of("12-word-count.adoc", "19-high-availability.adoc", "own-broker-on-kubernetes.adoc",
-            "26-kubernetes.adoc", "./lab --route short");
+            "26-kubernetes.adoc", "03-partition-log.adoc", "11-compaction.adoc", "13-replication.adoc", "15-controller.adoc",
+            "21-transactions.adoc");
 
-        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages);
-        assertThat(signposts("38-own-failures.adoc")).containsSubsequence(pages);
+        assertThat(section("outline.adoc", "Volume 1. Build a broker")).containsSubsequence(pages);
+        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages.subList(0, 4))
+            .contains("outline.adoc#after-volume-1");
+        assertThat(signposts("38-own-failures.adoc")).containsSubsequence(pages.subList(0, 4));
         for (int i = 1; i < pages.size(); i++) {
             var name = pages.get(i - 1);
             var page = Path.of("book", Character.isDigit(name.charAt(0)) ? "chapters" : "", name);
             assertThat(new Signposts(ROOT).after(page).lines()).filteredOn(line -> line.contains("the route from scratch"))
                 .singleElement().asString().contains(pages.get(i));
+        }
+    }
+
+    @Test
+    @DisplayName("tell the small broker's builder what is new, in each chapter after the exam and on the short route")
+    void whatIsNew() throws IOException {
+        var afterTheExam = COURSE.routes().stream().filter(Route::isFromScratch).flatMap(RoutesTest::laterChapters);
+
+        for (var number : Stream.concat(afterTheExam, SHORT.labs().stream()).toList()) {
+            assertThat(page("chapters/" + COURSE.lab(number).folder() + ".adoc").split("\n== ")[0])
+                .contains(".If you've built the small broker");
         }
     }
 

@@ -33,7 +33,11 @@ routes:
     - {command: book 19, purpose: high availability}
     - {command: book own-broker-on-kubernetes, purpose: Kubernetes}
     - {command: start 26, purpose: the Kubernetes lab}
-    - {command: --route short, purpose: the short route}
+    - {command: start 03, purpose: retention}
+    - {command: start 11, purpose: compaction}
+    - {command: start 13, purpose: in-sync replicas}
+    - {command: start 15, purpose: the controller}
+    - {command: start 21, purpose: transactions}
 
 # All labs, in the order of `--route all` and of the grade tables. The book and `lab --all` list the small broker first.
 # A lab that exists says more of itself in labs/NN-name/lab.yaml.

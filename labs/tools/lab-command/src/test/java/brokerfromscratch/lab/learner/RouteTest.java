@@ -30,7 +30,7 @@ class RouteTest {
     void open() throws IOException {
         learner = new SmallCourse(root);
         course = Course.of(learner.repository());
-        for (var lab : "00 03 06 07 08 10 12 13 14 15 17 20 23 26 27 28 31 40 41".split(" ")) {
+        for (var lab : "00 03 06 07 08 10 11 12 13 14 15 17 20 21 23 26 27 28 31 40 41".split(" ")) {
             learner.addLab(lab, course.lab(lab).name());
         }
     }
@@ -232,7 +232,7 @@ class RouteTest {
     }
 
     @Test
-    @DisplayName("from scratch leads on after its exam: to word count, high availability, Kubernetes and the short route")
+    @DisplayName("from scratch leads on after its exam: to word count, high availability, Kubernetes and five new subjects")
     void afterTheExam() throws IOException {
         passTheExam();
         assertThat(nextOffer()).endsWith("lab start 12");
@@ -240,15 +240,20 @@ class RouteTest {
 
         finish("12");
         assertThat(nextOffer()).endsWith("lab book 19");
-        assertThat(learner.firstScreen().replaceAll("\\s+", " ")).contains("word count: done").doesNotContain("lab start 13")
+        assertThat(learner.firstScreen().replaceAll("\\s+", " ")).contains("word count: done").containsOnlyOnce("lab start 13")
             .containsSubsequence("Try high availability", "then Kubernetes", "then the Kubernetes lab");
 
         learner.progress().started("26");
         assertThat(nextOffer()).endsWith("lab start 26");
 
         finish("26");
-        assertThat(nextOffer()).endsWith("lab --route short");
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the route from scratch. Try the short");
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the route from scratch. Try retention");
+        for (var lab : List.of("03", "11", "13", "15", "21")) {
+            assertThat(nextOffer()).endsWith("lab start " + lab);
+            assertThat(course.recommended(learner.progress())).isEqualTo(lab);
+            finish(lab);
+        }
+        assertThat(nextOffer()).isEmpty();
     }
 
     @Test
@@ -262,7 +267,8 @@ class RouteTest {
         var advice = new RouteEnd(context, course.route(learner.progress()).orElseThrow()).advice();
 
         assertThat(advice).doesNotHaveDuplicates().first().isEqualTo("This is the end of the route from scratch.");
-        assertThat(String.join("\n", advice)).contains("lab book 19", "lab start 26").doesNotContain("start 12", "route short");
+        assertThat(String.join("\n", advice)).contains("lab book 19", "lab start 26", "lab start 15")
+            .doesNotContain("start 12", "start 13", "route short");
     }
 
     @Test
