@@ -11,8 +11,8 @@ const QUOTED_LETTERS = 170;
 
 /**
  * What the loaded scripts define.
- * @type {{sectionsOfTheBook: Section[], sectionsOfTheManuals: Section[], namesInTheManuals: Section[],
- *   textSearch: (sections: Section[], weight: (section: Section) => number) => TextSearch}}
+ * @type {{sectionsOfTheBook: Section[], sectionsOfTheGuidedWays: Section[], sectionsOfTheManuals: Section[],
+ *   namesInTheManuals: Section[], textSearch: (sections: Section[], weight: (section: Section) => number) => TextSearch}}
  */
 const site = /** @type {any} */ (window);
 /** @type {Promise<TextSearch> | undefined} */
@@ -22,11 +22,14 @@ let prepared;
 const WEIGHTS = [
   [/^manuals\/CHANGELOG/, 0.2],
   [/^small-broker\.html#|^(outline|further-reading|manuals)\.html|#manuals$/, 0.5],      // lists of other things
-  [/^chapters\/3[1-8]-.*#|#(step-|moment|solution|our-solution)/, 0.7]                    // how to write one lab's code
+  [/^(?!chapters\/3[1-8]-).*#(step-|moment|solution|our-solution)/, 0.7]                  // one lab's code, in volume 2
 ];
+/** Most readers never open a guided way, so the open text comes first. */
+const GUIDED_WEIGHT = 0.7;
 
 /** @param {Section} section */
-const weight = section => WEIGHTS.find(([kind]) => kind.test(section.id))?.[1] ?? 1;
+const weight = section => site.sectionsOfTheGuidedWays.includes(section) ? GUIDED_WEIGHT
+  : WEIGHTS.find(([kind]) => kind.test(section.id))?.[1] ?? 1;
 
 /** @param {Section} section */
 const isManual = section => section.id.startsWith('manuals');
@@ -34,7 +37,7 @@ const isManual = section => section.id.startsWith('manuals');
 /** @param {Section} section */
 const isCommand = section => section.id.includes('/COMMANDS.html#');
 
-const allSections = () => [...site.sectionsOfTheBook, ...site.sectionsOfTheManuals];
+const allSections = () => [...site.sectionsOfTheBook, ...site.sectionsOfTheGuidedWays, ...site.sectionsOfTheManuals];
 
 /** @param {string} file */
 const load = file => new Promise((onload, onerror) => {

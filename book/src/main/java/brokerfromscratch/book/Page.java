@@ -1,10 +1,12 @@
 package brokerfromscratch.book;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A page of the site.
@@ -48,6 +50,10 @@ record Page(Path source, String target, String title, String html) {
     List<Section> tasks() {
         return TASK.matcher(html).results().map(box -> new Section(3, box.group(1), box.group(2), box.start(), box.end()))
             .toList();
+    }
+
+    List<Section> sectionsAndTasks() {
+        return Stream.concat(sections().stream(), tasks().stream()).sorted(Comparator.comparing(Section::start)).toList();
     }
 
     Page withHtml(String other) {

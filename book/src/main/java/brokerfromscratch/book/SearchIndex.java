@@ -23,11 +23,15 @@ final class SearchIndex {
      */
     private static final Pattern LEFT_OUT = Pattern.compile("(?s)<figure class=\"listingblock program\">.*?</figure>"
         + "|<div class=\"imports\">.*?</details>|<ol class='hints'>.*?<div class='solution'>|<div class='run'.*?</figure>");
+    private static final Pattern GUIDED_WAY = Pattern.compile("<details class=\"guided\"");
+    private static final Pattern FOLD_TAG = Pattern.compile("<(/?)details\\b[^>]*>");
+    private static final Pattern STUB = Pattern.compile("Your turn: (\\w+)");
 
     private SearchIndex() {}
 
     static String script(List<Page> book, List<Page> manuals) {
-        return list("sectionsOfTheBook", book, page -> page.source().equals(Glossary.PAGE) ? terms(page) : sections(page))
+        return list("sectionsOfTheBook", book, page -> page.source().equals(Glossary.PAGE) ? terms(page) : openSections(page))
+            + list("sectionsOfTheGuidedWays", book, SearchIndex::guidedSections)
             + list("sectionsOfTheManuals", manuals, SearchIndex::sections)
             + list("namesInTheManuals", manuals, SearchIndex::names);
     }
@@ -54,15 +58,53 @@ final class SearchIndex {
             .collect(Collectors.joining());
     }
 
+    /** The site hides a guided way at first, so the text after one belongs to the heading before it. */
+    private static String openSections(Page page) {
+        var html = page.html();
+        for (var way : guidedWays(page)) {
+            html = html.replace(way, "");
+        }
+        return sections(page.withHtml(html));
+    }
+
+    private static String guidedSections(Page page) {
+        return guidedWays(page).stream().map(page::withHtml).map(SearchIndex::belowHeadings).collect(Collectors.joining());
+    }
+
+    private static List<String> guidedWays(Page page) {
+        return GUIDED_WAY.matcher(page.html()).results().map(way -> foldAt(way.start(), page.html())).toList();
+    }
+
+    /** Returns a complete fold, which may contain others. */
+    private static String foldAt(int start, String html) {
+        var tag = FOLD_TAG.matcher(html).region(start, html.length());
+        var depth = 0;
+        while (tag.find()) {
+            depth += tag.group(1).isEmpty() ? 1 : -1;
+            if (depth == 0) {
+                return html.substring(start, tag.end());
+            }
+        }
+        throw new IllegalStateException("broken invariant: the fold at " + start + " has no end");
+    }
+
     private static String sections(Page page) {
+        var first = page.sectionsAndTasks().stream().findFirst().map(Page.Section::start).orElse(page.html().length());
+        return entry(page, "", page.title(), page.html().substring(0, first)) + belowHeadings(page);
+    }
+
+    /** A task is a section of its own, whose title also names its method. */
+    private static String belowHeadings(Page page) {
         var entries = new StringBuilder();
-        var sections = page.sections();
-        var first = sections.isEmpty() ? page.html().length() : sections.get(0).start();
-        entries.append(entry(page, "", page.title(), page.html().substring(0, first)));
+        var sections = page.sectionsAndTasks();
+        var tasks = page.tasks();
         for (int i = 0; i < sections.size(); i++) {
             var section = sections.get(i);
             var end = i + 1 < sections.size() ? sections.get(i + 1).start() : page.html().length();
-            entries.append(entry(page, "#" + section.id(), section.title(), page.html().substring(section.end(), end)));
+            var html = page.html().substring(section.end(), end);
+            var stub = STUB.matcher(html);
+            var title = tasks.contains(section) && stub.find() ? stub.group(1) + ": " + section.title() : section.title();
+            entries.append(entry(page, "#" + section.id(), title, html));
         }
         return entries.toString();
     }

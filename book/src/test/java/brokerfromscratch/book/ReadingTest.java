@@ -173,6 +173,7 @@ class ReadingTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         what do I do about consumer lag?  | OPERATIONS.html
+        commitEntry                       | 33-own-disk.html#task-
         proxies                           | labs/README.html
         qaurkus                           | TESTING.html#quarkus
         xylophone proxy                   | labs/README.html

@@ -70,6 +70,18 @@ class SiteTest {
     }
 
     @Test
+    @DisplayName("finds a task under its own title, and no open text under a heading of a guided way")
+    void tasksInTheSearch() {
+        var page = new Page(Path.of("book/a.adoc"), "a.html", "A", """
+            <h2 id="step">Step</h2> before
+            <details class="guided"><h3 id="typed">Typed</h3><details>inner</details> hidden</details> after
+            <div id="task" class="sidebarblock your-turn"><div class="content"><div class="title">Who?</div>Your turn: vote""");
+
+        assertThat(SearchIndex.script(List.of(page), List.of())).containsSubsequence("#step", "\"before after\"",
+            "#task", "\"vote: Who?\"", "sectionsOfTheGuidedWays", "#typed", "\"inner hidden\"");
+    }
+
+    @Test
     @DisplayName("opens only the current part in the sidebar, and lists the sections of the current chapter there")
     void currentChapter() throws IOException {
         var html = Files.readString(SITE.resolve("chapters/18-raft-log.html"));
