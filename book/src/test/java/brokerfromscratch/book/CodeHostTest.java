@@ -129,6 +129,17 @@ class CodeHostTest {
     }
 
     @Test
+    @DisplayName("shows each task's question in bold, because a box has no style there")
+    void taskTitles() throws IOException {
+        var tasks = new ArrayList<Page.Section>();
+        for (var page : pages()) {
+            tasks.addAll(converted(page).tasks());
+        }
+        assertThat(tasks).hasSameSizeAs(Pieces.read(ROOT.resolve(SmallBrokerMacro.MODULE)).tasks())
+            .allMatch(task -> task.titleHtml().matches("<strong>Your turn: .+</strong>"));
+    }
+
+    @Test
     @DisplayName("has stand-ins that the text in the terminal leaves out")
     void notInTheTerminal() {
         for (var lab : brokerfromscratch.lab.course.Course.of(new Repository(ROOT)).labs()) {

@@ -14,7 +14,7 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         "(?<guided>\\[%collapsible(?:%open)?\\.guided]\n\\V+\n=====\n.*?^=====)",
         "(?<head>(?:(?:\\[|\\.[^. ])\\V+\n)*)(?<fence>-{4,}|\\.{4,})\n(?<body>.*?)^\\k<fence>",
         "(?!image|ifn?def|ifeval|endif)(?<macro>[a-z-]+)::(?<target>[^\\[\\s]+)\\[(?<options>\\V*)]",
-        "\\[\\.(?<role>[a-z-]+)(?:#[\\w-]+)?]") + ")\n");
+        "\\[\\.(?<role>[a-z-]+)(?:#[\\w-]+)?](?:\n\\.(?<title>[^. ]\\V*))?") + ")\n");
     private static final Pattern DIAGRAM = Pattern.compile("\\[plantuml,target=([\\w-]+).*]\n");
 
     /**
@@ -43,7 +43,7 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         }
         if (block.group("role") != null) {              // on the site, the style sheet labels a box
             var label = PaperPage.LABELS.get("[." + block.group("role") + "]");
-            return label == null ? original : StandIns.addedLine("*" + label + "*") + original;
+            return label == null ? original : labelled(original, label, block.group("title"));
         }
         var diagram = DIAGRAM.matcher(block.group("head"));
         if (diagram.find()) {
@@ -52,6 +52,15 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         }
         return listings.standIn(block.group("head"), original, page, text).map(code -> StandIns.paired(original, code))
             .orElse(original);
+    }
+
+    /** A code host shows a box's title as plain text, so the title joins the bold label. It is null if the box has none. */
+    private static String labelled(String head, String label, String title) {
+        if (title == null) {
+            return StandIns.addedLine("*" + label + "*") + head;
+        }
+        var role = head.lines().findFirst().orElseThrow();
+        return role + "\n" + StandIns.paired("." + title + "\n", ".**%s: %s**\n".formatted(label, title));
     }
 
     private static String withPictureFolder(String text, Path page) {
