@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 record Course(List<Part> parts) {
     private static final Pattern PART_ANCHOR = Pattern.compile("\\[\\[([ivx]+)-[a-z-]+]]");
     private static final Pattern CHAPTER =
-        Pattern.compile("\\[\\[chapter-(\\d\\d)]](?:xref:\\S+\\[)?(\\d\\d) ([a-z0-9-]+)]?:: (.+)");
+        Pattern.compile("\\[\\[chapter-(\\d\\d)]](?:xref:chapters/)?(\\d\\d)[ -]([a-z0-9-]+)(?:\\.adoc\\[.+?])?:: (.+)");
 
     /** @param key the beginning of its anchor, such as {@code iv}. It names the part's pages and its map, and no page shows it */
     record Part(String key, String title, List<Chapter> chapters) {

@@ -31,6 +31,16 @@ class CourseTest {
     }
 
     @Test
+    @DisplayName("calls each chapter by its title")
+    void titles() throws IOException {
+        var sources = Sources.of(ROOT);
+        var links = sources.course().chapters().stream().map(chapter -> "chapters/" + chapter.folder() + ".adoc")
+            .map(file -> file + "[" + sources.titleOf(Path.of("book", file)) + "]::").toList();
+
+        assertThat(Files.readString(ROOT.resolve(Sources.OUTLINE))).contains(links);
+    }
+
+    @Test
     @DisplayName("has the order in which the labs' README lists them")
     void sameAsTheReadme() throws IOException {
         assertThat(Files.readString(ROOT.resolve("labs/README.md")).split("\n## ")[0])
