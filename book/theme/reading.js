@@ -210,6 +210,18 @@ function addCopyButtons() {
   }
 }
 
+/** Lets the keyboard reach a listing or a table while it is too wide for its place, so that the arrow keys can scroll it. */
+function makeWideBlocksFocusable() {
+  const observer = new ResizeObserver(changes => {
+    for (const {target} of changes) {
+      if (target.scrollWidth > target.clientWidth) target.setAttribute('tabindex', '0');
+      else target.removeAttribute('tabindex');
+    }
+  });
+  for (const block of document.querySelectorAll('article :is(pre, table)')) observer.observe(block);
+}
+
+makeWideBlocksFocusable();
 makeStepsFoldable();
 addPaceSwitch();
 openGuidedWays();

@@ -1,9 +1,12 @@
 package brokerfromscratch.book;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Adapts the colours of PlantUML diagrams. PlantUML uses fixed colours, but a page may be light, dark or printed. So
@@ -14,6 +17,7 @@ final class Diagrams {
     private static final Pattern DIAGRAM = Pattern.compile("(?s)<svg [^>]*data-diagram-type=.*?</svg>");
 
     private static final Pattern WIDTH = Pattern.compile("viewBox='0 0 (\\d+)");
+    private static final Pattern HEAD = Pattern.compile("(?m)^(?:\\.(.+)\n)?\\[plantuml,.*?(?:alt=\"(.+?)\".*)?]$");
 
     static {
         VARIABLES.put("#010101", "var(--pic-ink)");
@@ -28,6 +32,20 @@ final class Diagrams {
 
     static String inTheColoursOfThePage(String html) {
         return DIAGRAM.matcher(html).replaceAll(diagram -> Matcher.quoteReplacement(adapted(diagram.group())));
+    }
+
+    /** Returns what each diagram in this AsciiDoc shows: its attribute {@code alt}, or else its title. */
+    static List<String> descriptions(String source) {
+        return HEAD.matcher(source).results().map(head -> Stream.of(head.group(2), head.group(1)).filter(Objects::nonNull)
+            .findFirst().orElse("A sequence diagram")).toList();
+    }
+
+    /** Gives a page's diagrams their descriptions, which Asciidoctor drops when it inlines a picture. */
+    static String described(String html, String source) {
+        var descriptions = descriptions(source).iterator();
+        return DIAGRAM.matcher(html).replaceAll(diagram -> !descriptions.hasNext() ? "$0" : Matcher.quoteReplacement(
+            "<svg role=\"img\" aria-label=\"" + Html.escaped(descriptions.next()) + '"'
+                + diagram.group().substring("<svg".length())));
     }
 
     static String withVariables(String svg) {

@@ -110,7 +110,7 @@ final class Site {
     private Page printed(PageRenderer press, Path source, String address) throws IOException {
         var file = root.resolve(source);
         var page = Manuals.isMarkdown(source) ? new Markdown(press::listing).page(Files.readString(file)) : press.page(file);
-        return new Page(source, address, Html.text(page.title()), page.html());
+        return new Page(source, address, Html.text(page.title()), Diagrams.described(page.html(), Sources.written(file)));
     }
 
     private void writeBook(List<Page> pages, Navigation navigation, Path site) throws IOException {
@@ -127,6 +127,6 @@ final class Site {
             .replace("{{root}}", page.toRoot())
             .replace("{{course}}", sidebar)
             .replace("{{way-on}}", wayOn)
-            .replace("{{text}}", Listings.withColumns(Listings.withPrompts(page.html()))));
+            .replace("{{text}}", Accessibility.corrected(Listings.withColumns(Listings.withPrompts(page.html())))));
     }
 }

@@ -48,7 +48,8 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         var diagram = DIAGRAM.matcher(block.group("head"));
         if (diagram.find()) {
             var file = pictures.diagram(diagram.group(1), block.group("body"));
-            return StandIns.paired(original, diagram.replaceFirst("") + "image::" + file + "[A sequence diagram]\n");
+            var image = "image::%s[\"%s\"]\n".formatted(file, Diagrams.descriptions(original).get(0));
+            return StandIns.paired(original, diagram.replaceFirst("") + image);
         }
         return listings.standIn(block.group("head"), original, page, text).map(code -> StandIns.paired(original, code))
             .orElse(original);

@@ -140,11 +140,12 @@ class ReadingTest {
     }
 
     @Test
-    @DisplayName("scrolls a transcript instead of the page")
+    @DisplayName("scrolls a transcript instead of the page, and lets the keyboard reach it")
     void transcript() {
         var transcript = browser.open(CHAPTER_02, "pre:has([data-lang=console])").get(0);
 
         assertThat(browser.run("return arguments[0].scrollWidth > arguments[0].clientWidth", transcript)).isEqualTo(true);
+        eventually(() -> assertThat(transcript.getDomAttribute("tabindex")).isEqualTo("0"));
         assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo(390L);
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -89,6 +90,17 @@ class SiteTest {
 
         assertThat(course).containsOnlyOnce("<details open>")
             .containsSubsequence("<details open>", ">17<", "aria-current=\"page\"", "href=\"#step-1\"", ">19<");
+    }
+
+    @Test
+    @DisplayName("has a name for each heading's link, each column's header and each diagram")
+    void forScreenReaders() throws IOException {
+        var unnamed = Pattern.compile("<a class=\"anchor\"(?![^>]*aria-label)|<th\\b[^>]*></th>|\"A sequence diagram\""
+            + "|<svg(?![^>]*aria-label)[^>]*data-diagram-type");
+
+        for (var page : Sources.of(ROOT).pages().stream().map(Sources::target).map(SITE::resolve).toList()) {
+            assertThat(unnamed.matcher(Files.readString(page)).results().map(MatchResult::group)).as(page.toString()).isEmpty();
+        }
     }
 
     @Test
