@@ -35,13 +35,29 @@ class GlossaryTest {
     }
 
     @Test
-    @DisplayName("is linked from each written chapter that the glossary names for it, even if the steps are folded")
+    @DisplayName("is linked from each chapter of volume 2 that the glossary names for it, even if the steps are folded")
     void explained() throws IOException {
-        for (var chapter : chapters()) {
+        for (var chapter : chapters().stream().filter(each -> !isOfTheSmallBroker(each)).toList()) {
             var number = chapter.getFileName().toString().substring(0, 2);
             var folded = withFoldedSteps(Sources.written(chapter));
             assertThat(links(folded)).as("chapter " + number).containsAll(glossary.terms().entrySet().stream()
                 .filter(term -> term.getValue().chapters().contains(number)).map(term -> term.getKey()).toList());
+        }
+    }
+
+    /** These chapters teach inside their steps, so folding doesn't count here. */
+    @Test
+    @DisplayName("names each chapter of the small broker that links it, and none that doesn't use it")
+    void ofTheSmallBroker() throws IOException {
+        for (var chapter : chapters().stream().filter(GlossaryTest::isOfTheSmallBroker).toList()) {
+            var number = chapter.getFileName().toString().substring(0, 2);
+            var text = Sources.written(chapter);
+            var listed = new TreeMap<>(glossary.terms());
+            listed.values().removeIf(term -> !term.chapters().contains(number));
+
+            assertThat(listed.keySet()).as("terms that name chapter " + number).containsAll(links(text));
+            links(text).forEach(listed::remove);
+            listed.values().forEach(term -> assertThat(text).as("chapter " + number).containsIgnoringCase(term.name()));
         }
     }
 
@@ -83,6 +99,10 @@ class GlossaryTest {
     void inDecks() {
         assertThat(Glossary.withoutLinks("one <a href=\"../glossary.html#turn\">turn</a> of <a href=\"../answers.html\">it</a>"))
             .isEqualTo("one turn of <a href=\"../answers.html\">it</a>");
+    }
+
+    private static boolean isOfTheSmallBroker(Path chapter) {
+        return chapter.getFileName().toString().contains("-own-");
     }
 
     /** Of a folded step, only the answers to its questions are left. */
