@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds what a code host can't show in a page, and gives each such block its {@linkplain StandIns stand-in}. */
 record HostedPage(Sources sources, HostedListings listings, HostedMacros macros, HostedPictures pictures) {
@@ -13,7 +14,7 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         "(?<guided>\\[%collapsible(?:%open)?\\.guided]\n\\V+\n=====\n.*?^=====)",
         "(?<head>(?:(?:\\[|\\.[^. ])\\V+\n)*)(?<fence>-{4,}|\\.{4,})\n(?<body>.*?)^\\k<fence>",
         "(?!image|ifn?def|ifeval|endif)(?<macro>[a-z-]+)::(?<target>[^\\[\\s]+)\\[(?<options>\\V*)]",
-        "\\[\\.(?<role>[a-z-]+)(?:#[\\w-]+)?]") + ")\n");
+        "\\[\\.(?<role>[a-z-]+)(?:#[\\w-]+)?](?:\n\\.(?<title>[^. ]\\V*))?") + ")\n");
     private static final Pattern DIAGRAM = Pattern.compile("\\[plantuml,target=([\\w-]+).*]\n");
 
     /**
@@ -42,15 +43,25 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
         }
         if (block.group("role") != null) {              // on the site, the style sheet labels a box
             var label = PaperPage.LABELS.get("[." + block.group("role") + "]");
-            return label == null ? original : StandIns.addedLine("*" + label + "*") + original;
+            return label == null ? original : labelled(original, label, block.group("title"));
         }
         var diagram = DIAGRAM.matcher(block.group("head"));
         if (diagram.find()) {
             var file = pictures.diagram(diagram.group(1), block.group("body"));
-            return StandIns.paired(original, diagram.replaceFirst("") + "image::" + file + "[A sequence diagram]\n");
+            var image = "image::%s[\"%s\"]\n".formatted(file, Diagrams.descriptions(original).get(0));
+            return StandIns.paired(original, diagram.replaceFirst("") + image);
         }
         return listings.standIn(block.group("head"), original, page, text).map(code -> StandIns.paired(original, code))
             .orElse(original);
+    }
+
+    /** A code host shows a box's title as plain text, so the title joins the bold label. It is null if the box has none. */
+    private static String labelled(String head, String label, String title) {
+        if (title == null) {
+            return StandIns.addedLine("*" + label + "*") + head;
+        }
+        var role = head.lines().findFirst().orElseThrow();
+        return role + "\n" + StandIns.paired("." + title + "\n", ".**%s: %s**\n".formatted(label, title));
     }
 
     private static String withPictureFolder(String text, Path page) {
@@ -60,14 +71,14 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
 
     /** Returns the site's box with the routes, and a link to the next page. A manual has neither. */
     private String wayOn(Path page) throws IOException {
-        var pages = sources.pages();
-        if (!pages.contains(page)) {
+        if (!sources.pages().contains(page)) {
             return "";
         }
         var routes = new Signposts(sources.root()).after(page);
-        var next = pages.stream().skip(pages.indexOf(page) + 1L).findFirst()
-            .map(each -> " · Next in the book's order: xref:%s[%s]".formatted(Sources.linkTo(each, page), sources.titleOf(each)));
+        var next = sources.after(page).stream().map(each -> " · %s: xref:%s[%s]".formatted(
+            each.label().equals("Next") ? "Next in the book's order" : each.label(), Sources.linkTo(each.page(), page),
+            sources.titleOf(each.page()))).collect(Collectors.joining());
         return StandIns.added("\n'''%s\nxref:%s[All chapters]%s\n"
-            .formatted(routes.isEmpty() ? "\n" : routes, Sources.linkTo(Sources.OUTLINE, page), next.orElse("")));
+            .formatted(routes.isEmpty() ? "\n" : routes, Sources.linkTo(Sources.OUTLINE, page), next));
     }
 }

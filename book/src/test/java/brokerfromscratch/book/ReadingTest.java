@@ -140,11 +140,12 @@ class ReadingTest {
     }
 
     @Test
-    @DisplayName("scrolls a transcript instead of the page")
+    @DisplayName("scrolls a transcript instead of the page, and lets the keyboard reach it")
     void transcript() {
         var transcript = browser.open(CHAPTER_02, "pre:has([data-lang=console])").get(0);
 
         assertThat(browser.run("return arguments[0].scrollWidth > arguments[0].clientWidth", transcript)).isEqualTo(true);
+        eventually(() -> assertThat(transcript.getDomAttribute("tabindex")).isEqualTo("0"));
         assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo(390L);
     }
 
@@ -173,6 +174,7 @@ class ReadingTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         what do I do about consumer lag?  | OPERATIONS.html
+        commitEntry                       | 33-own-disk.html#task-
         proxies                           | labs/README.html
         qaurkus                           | TESTING.html#quarkus
         xylophone proxy                   | labs/README.html

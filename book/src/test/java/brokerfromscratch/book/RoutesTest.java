@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.Route;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The routes of course.yaml")
 class RoutesTest {
@@ -67,23 +69,63 @@ class RoutesTest {
                     .asString().contains(i + 1 < files.size() ? "xref:" + files.get(i + 1) : "./lab " + route.end());
             }
         }
-        assertThat(signposts("03-partition-log.adoc")).as("on no route").isEmpty();
+        assertThat(signposts("04-wire.adoc")).as("on no route").isEmpty();
     }
 
     @Test
     @DisplayName("lead on after the exam in one order: in chapter 38's ending, in its signpost, and from page to page")
     void afterTheExam() throws IOException {
         var pages = List.of("12-word-count.adoc", "19-high-availability.adoc", "own-broker-on-kubernetes.adoc",
-            "26-kubernetes.adoc", "./lab --route short");
+            "26-kubernetes.adoc", "03-partition-log.adoc", "11-compaction.adoc", "13-replication.adoc", "15-controller.adoc",
+            "21-transactions.adoc");
 
-        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages);
-        assertThat(signposts("38-own-failures.adoc")).containsSubsequence(pages);
+        assertThat(section("outline.adoc", "Volume 1. Build a broker")).containsSubsequence(pages);
+        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages.subList(0, 4))
+            .contains("outline.adoc#after-volume-1");
+        assertThat(signposts("38-own-failures.adoc")).containsSubsequence(pages.subList(0, 4));
         for (int i = 1; i < pages.size(); i++) {
             var name = pages.get(i - 1);
             var page = Path.of("book", Character.isDigit(name.charAt(0)) ? "chapters" : "", name);
             assertThat(new Signposts(ROOT).after(page).lines()).filteredOn(line -> line.contains("the route from scratch"))
                 .singleElement().asString().contains(pages.get(i));
         }
+    }
+
+    @Test
+    @DisplayName("tell the small broker's builder what is new, in each chapter after the exam and on the short route")
+    void whatIsNew() throws IOException {
+        var afterTheExam = COURSE.routes().stream().filter(Route::isFromScratch).flatMap(RoutesTest::laterChapters);
+
+        for (var number : Stream.concat(afterTheExam, SHORT.labs().stream()).toList()) {
+            assertThat(page("chapters/" + COURSE.lab(number).folder() + ".adoc").split("\n== ")[0])
+                .contains(".If you've built the small broker");
+        }
+    }
+
+    @Test
+    @DisplayName("have the same order after the exam as volume 1's links to the next page, and as its PDF")
+    void volume1(@TempDir Path work) throws IOException {
+        var sources = Sources.of(ROOT);
+        var pages = Stream.of("chapters/38-own-failures", "chapters/12-word-count", "chapters/19-high-availability",
+            "own-broker-on-kubernetes", "chapters/26-kubernetes", "parts/viii-questions")
+            .map(name -> "book/" + name + ".adoc").toList();
+
+        for (int i = 1; i < pages.size(); i++) {
+            assertThat(sources.after(Path.of(pages.get(i - 1))).get(0).page()).isEqualTo(Path.of(pages.get(i)));
+        }
+        assertThat(found("include::(.+)\\[", Files.readString(new Manuscript(sources, Volume.THIN).writeTo(work, ""))))
+            .containsSequence(pages).doesNotHaveDuplicates();
+    }
+
+    @Test
+    @DisplayName("leave a chapter of both volumes its place in volume 2")
+    void volume2() throws IOException {
+        var sources = Sources.of(ROOT);
+        var kubernetes = Path.of("book/chapters/26-kubernetes.adoc");
+
+        assertThat(sources.after(kubernetes))
+            .endsWith(new Sources.Neighbour("Next in volume 2", kubernetes.resolveSibling("27-security.adoc")));
+        assertThat(Volume.LARGE.has(kubernetes, sources.course())).isTrue();
     }
 
     @Test

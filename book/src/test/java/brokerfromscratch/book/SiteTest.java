@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -70,6 +71,18 @@ class SiteTest {
     }
 
     @Test
+    @DisplayName("finds a task under its own title, and no open text under a heading of a guided way")
+    void tasksInTheSearch() {
+        var page = new Page(Path.of("book/a.adoc"), "a.html", "A", """
+            <h2 id="step">Step</h2> before
+            <details class="guided"><h3 id="typed">Typed</h3><details>inner</details> hidden</details> after
+            <div id="task" class="sidebarblock your-turn"><div class="content"><div class="title">Who?</div>Your turn: vote""");
+
+        assertThat(SearchIndex.script(List.of(page), List.of())).containsSubsequence("#step", "\"before after\"",
+            "#task", "\"vote: Who?\"", "sectionsOfTheGuidedWays", "#typed", "\"inner hidden\"");
+    }
+
+    @Test
     @DisplayName("opens only the current part in the sidebar, and lists the sections of the current chapter there")
     void currentChapter() throws IOException {
         var html = Files.readString(SITE.resolve("chapters/18-raft-log.html"));
@@ -77,6 +90,17 @@ class SiteTest {
 
         assertThat(course).containsOnlyOnce("<details open>")
             .containsSubsequence("<details open>", ">17<", "aria-current=\"page\"", "href=\"#step-1\"", ">19<");
+    }
+
+    @Test
+    @DisplayName("has a name for each heading's link, each column's header and each diagram")
+    void forScreenReaders() throws IOException {
+        var unnamed = Pattern.compile("<a class=\"anchor\"(?![^>]*aria-label)|<th\\b[^>]*></th>|\"A sequence diagram\""
+            + "|<svg(?![^>]*aria-label)[^>]*data-diagram-type");
+
+        for (var page : Sources.of(ROOT).pages().stream().map(Sources::target).map(SITE::resolve).toList()) {
+            assertThat(unnamed.matcher(Files.readString(page)).results().map(MatchResult::group)).as(page.toString()).isEmpty();
+        }
     }
 
     @Test
