@@ -24,6 +24,10 @@ public final class MetricCommands {
 
         @Override
         public String toString() {
+            return Screen.uncut(text(), size());
+        }
+
+        private String text() {
             var width = keySet().stream().mapToInt(String::length).max().orElse(0);
             return isEmpty() ? "no such metric" : "\n" + " ".repeat(width) + headings() + entrySet().stream()
                 .map(row -> ("\n%-" + width + "s").formatted(row.getKey())

@@ -40,7 +40,7 @@ public final class Rows<R extends Record> extends AbstractList<R> {
 
     @Override
     public String toString() {
-        return table() + notes.stream().map(note -> "\n" + note).collect(Collectors.joining());
+        return Screen.uncut(table() + notes.stream().map(note -> "\n" + note).collect(Collectors.joining()), size());
     }
 
     private String table() {

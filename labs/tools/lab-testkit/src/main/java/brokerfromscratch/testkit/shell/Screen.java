@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 final class Screen {
     private static final int STATUS_WIDTH = 79;             // a line that wraps cannot be erased
     private static final int LETTERS_SHOWN = 200;
+    private static final int LONGEST_VALUE = 1_000;         // JShell's limit for the value of an expression
     private static final Set<String> SAID = new HashSet<>();
     private static String status = "";
 
@@ -34,6 +35,25 @@ final class Screen {
             ShellCommands.out().flush();
             status = line;
         }
+    }
+
+    /**
+     * Returns the text for a table's {@code toString}. JShell cuts the middle out of a long value, and a startup script can't
+     * raise that limit, because it runs before JShell's feedback modes exist. So if JShell itself asks for a long table, this
+     * prints it and returns a summary. Any other caller gets the complete text.
+     */
+    static String uncut(String table, int rows) {
+        if (table.length() <= LONGEST_VALUE || !isAskedByJShell()) {
+            return table;
+        }
+        table.lines().forEach(line -> say("%s", line));
+        return "the table above, with " + count(rows, "row");
+    }
+
+    private static boolean isAskedByJShell() {
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+            .dropWhile(name -> name.startsWith(Screen.class.getPackageName())).limit(1)
+            .anyMatch(name -> name.startsWith("jdk.jshell.")));
     }
 
     /** Returns the beginning of a long text, for a row of a table. */

@@ -87,6 +87,22 @@ class SessionTest {
             .contains("deliveryCount = 2", "only Apache Kafka has __share_group_state", "1 to 2 ACKNOWLEDGED");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"replicas(\"wide\")", "metrics(\"kafka\")"})
+    @DisplayName("a table that JShell would cut is printed with all its rows, but only if it is the result")
+    void longTable(String command) {
+        type("cluster(1)");
+        type("topic(\"wide\", 24)");
+        type("var table = " + command + ";");
+        SAID.reset();
+
+        var rows = evaluate("table.size()").join().value();
+        assertThat(evaluate("table.toString()").join().value()).hasSizeGreaterThan(1_000);
+        assertThat(evaluate("table").join().value()).isEqualTo("the table above, with " + rows + " rows");
+        assertThat(text().lines()).filteredOn(line -> line.matches(".* -?[\\d.]+") && !line.endsWith("broker 1"))
+            .hasSize(Integer.parseInt(rows));
+    }
+
     private static CompletableFuture<SnippetEvent> evaluate(String line) {
         return CompletableFuture.supplyAsync(() -> shell.eval(line).get(0)).orTimeout(1, TimeUnit.MINUTES);
     }
