@@ -29,6 +29,9 @@ public final class StreamsCommands {
         "dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class,
         "statestore.cache.max.bytes", 0,
         "commit.interval.ms", 100,
+        // Streams looks for closed windows when a record arrives, but by default at most once a second.
+        StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX, 0L,
+        StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L,
         "windowstore.changelog.additional.retention.ms", Duration.ofDays(36_500).toMillis(),        // for made-up timestamps
         "session.timeout.ms", 10_000);                  // an instance that is closed stays in its group for this time
 

@@ -2,6 +2,7 @@ package brokerfromscratch.testkit.shell;
 
 import static brokerfromscratch.testkit.shell.ShellCommands.cluster;
 import static brokerfromscratch.testkit.shell.ShellCommands.produce;
+import static brokerfromscratch.testkit.shell.ShellCommands.records;
 import static brokerfromscratch.testkit.shell.ShellCommands.topic;
 import static brokerfromscratch.testkit.shell.StreamsCommands.stores;
 import static brokerfromscratch.testkit.shell.StreamsCommands.streams;
@@ -10,9 +11,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.EmitStrategy;
+import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.TimeWindows;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -75,6 +81,25 @@ class TopologiesTest {
         stores(app);
 
         assertThat(text()).contains("no topic matches ship-.* yet", "c7 = 1").doesNotContain("stopped waiting");
+    }
+
+    @Test
+    @DisplayName("that reports each closed window, however quickly the records arrive")
+    void closedWindows() throws Exception {
+        var length = Duration.ofSeconds(10);
+        var alarms = builder.stream("alarms");
+        alarms.leftJoin(builder.stream("doors"), (alarm, door) -> "no door", JoinWindows.ofTimeDifferenceWithNoGrace(length))
+            .to("unexplained");
+        alarms.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(length)).emitStrategy(EmitStrategy.onWindowClose()).count()
+            .toStream((window, count) -> window.key()).mapValues(count -> count.toString()).to("counts");
+        for (int minute = 1; minute <= 4; minute++) {
+            produce("alarms", "c" + minute, "too warm", minute * 60_000L);
+        }
+
+        streams(builder);
+
+        assertThat(records("unexplained")).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
+        assertThat(records("counts")).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
     }
 
     private String text() {
