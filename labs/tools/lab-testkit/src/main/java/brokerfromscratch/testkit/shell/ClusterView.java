@@ -239,6 +239,11 @@ final class ClusterView {
             "a new leader of " + topic));
     }
 
+    static void awaitAllInSync() {
+        Wait.upTo(Wait.LIMIT, () -> Wait.unless(topics().stream().flatMap(topic -> partitions(topic).stream())
+            .allMatch(each -> each.isrNodes().containsAll(each.replicaNodes())), "all replicas to be in sync"));
+    }
+
     /** Returns the offsets of a partition; nothing while no leader answers. */
     static Optional<Offsets> offsets(TopicPartition partition) {
         try {

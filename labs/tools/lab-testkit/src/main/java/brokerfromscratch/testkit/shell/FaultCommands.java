@@ -120,13 +120,16 @@ public final class FaultCommands {
         return new ShellRequests(Command.call(() -> linked().next(count, kind)));
     }
 
-    /** Ends all faults, and starts the brokers that are down. The records stay. */
+    /** Ends all faults, starts the brokers that are down, and waits until large brokers are in sync. The records stay. */
     public static void repair() {
         Command.runToEnd(() -> {
             if (linked().faultOf(1).filter("down"::equals).isPresent()) {
                 LaterFeature.DISK.remarkIfMissing();
             }
             Wait.running("all brokers to serve", linked()::repair);
+            if (!OwnBroker.isInUse()) {
+                ClusterView.awaitAllInSync();
+            }
             System.out.println("all brokers serve, and no rule is left");
         });
     }
