@@ -12,13 +12,15 @@ import org.asciidoctor.ast.StructuralNode;
 
 /**
  * The macro {@code program::Journal[]}: a finished file of the small broker, with anchors such as {@code Journal-append}.
- * {@code program::Broker[method=handle,lab=31]} is only that method, as it is after that lab.
+ * {@code program::Broker[method=answer+handle,lab=31,step=3]} is only those methods, as they are in that step, or without a
+ * step, after that lab.
  */
 final class ProgramFiles extends SmallBrokerMacro {
     static final Path PAGE = Path.of("book", "small-broker.adoc");
 
     private final Path root;
     private final CodeLines java;
+    private Pieces pieces;
 
     ProgramFiles(Path root, CodeLines java, BiConsumer<String, String> report) {
         super("program", report);
@@ -28,10 +30,9 @@ final class ProgramFiles extends SmallBrokerMacro {
 
     @Override
     StructuralNode print(StructuralNode parent, String name, Map<String, Object> attributes) throws IOException {
-        if (attributes.get("method") instanceof String method) {
-            var lab = Integer.parseInt(String.valueOf(attributes.get("lab")));
-            return listing(parent, "[source,java,title=\"%s\"]".formatted(title(name, lab)),
-                methodAfter(Pieces.read(root.resolve(MODULE)), lab, name, method));
+        if (attributes.containsKey("method")) {
+            var methods = GivenMethods.of(name, attributes);
+            return listing(parent, "[source,java,title=\"%s\"]".formatted(methods.title()), methods.linesIn(pieces()));
         }
         var file = CodeFile.read(root.resolve(fileOf(name)));
         if (parent.getDocument().getAttribute("backend").equals("html5")) {
@@ -45,16 +46,11 @@ final class ProgramFiles extends SmallBrokerMacro {
         return Path.of(MODULE, "src/main/java", JavaFile.PACKAGE, type + ".java");
     }
 
-    static String title(String type, int lab) {
-        return "`%s.java`, after lab %d".formatted(type, lab);
-    }
-
-    static List<String> methodAfter(Pieces pieces, int lab, String type, String method) {
-        var path = JavaFile.PACKAGE + "/" + type + ".java";
-        var code = pieces.programAfter(lab + 1, 0).getOrDefault(path, "").lines().toList();
-        var found = Declaration.allIn(code).stream().filter(member -> member.name().equals(method)).findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("after lab %d, %s has no method %s".formatted(lab, path, method)));
-        return String.join("\n", code.subList(found.start(), found.end())).stripIndent().lines().toList();
+    private Pieces pieces() {
+        if (pieces == null) {
+            pieces = Pieces.read(root.resolve(MODULE));
+        }
+        return pieces;
     }
 
     private StructuralNode listing(StructuralNode parent, String head, List<String> code) {

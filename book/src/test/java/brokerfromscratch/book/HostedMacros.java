@@ -35,8 +35,7 @@ final class HostedMacros {
         return switch (macro) {
             case "piece" -> piece(Integer.parseInt(lab), target);
             case "answer" -> java(pieces.named(Integer.parseInt(lab), target).added());
-            case "program" -> options.containsKey("method") ? method(target, options.get("method"), Integer.parseInt(lab))
-                : file(target, page);
+            case "program" -> options.containsKey("method") ? methods(GivenMethods.of(target, options)) : file(target, page);
             case "recording" -> recording(target, options.get("rule"), page);
             case "challenge" -> challenges(target, page);
             case "recordings" -> onTheSite("lists and plays them", page);
@@ -65,8 +64,8 @@ final class HostedMacros {
         return "[#piece-%s]\n.%s\n%s".formatted(name, listing.fileAndPlace(), java(listing.piece().added())) + replaced;
     }
 
-    private String method(String type, String method, int lab) {
-        return "." + ProgramFiles.title(type, lab) + "\n" + java(ProgramFiles.methodAfter(pieces, lab, type, method));
+    private String methods(GivenMethods methods) {
+        return "." + methods.title() + "\n" + java(methods.linesIn(pieces));
     }
 
     /** A plain listing has no anchors, so those of its methods stand above it. */
