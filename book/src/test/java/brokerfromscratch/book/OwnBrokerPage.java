@@ -34,15 +34,28 @@ final class OwnBrokerPage {
             .collect(Collectors.groupingBy(block -> project.lastStopAbove(block.line()), TreeMap::new, Collectors.toList()));
         for (var group : groups.values()) {
             sandbox.setOwnBroker(project.at(group.get(0).line()));
-            answers.addAll(group.get(0).kind() == Block.Kind.session ? Terminals.answers(sandbox, group) : inOneShell(group));
+            answers.addAll(group.get(0).kind() == Block.Kind.session ? Terminals.answers(sandbox, group) : inShells(group));
         }
         return answers;
+    }
+
+    /** The transcripts with {@code %large} have a second shell. The two share nothing, so one can run after the other. */
+    private List<List<String>> inShells(List<Block> transcripts) throws IOException, InterruptedException {
+        var byLine = new TreeMap<Integer, List<String>>();
+        for (var ofShell : transcripts.stream().collect(Collectors.groupingBy(block -> block.has("large"))).values()) {
+            var answers = inOneShell(ofShell).iterator();
+            ofShell.forEach(block -> block.exchanges().forEach(exchange -> byLine.put(exchange.line(), answers.next())));
+        }
+        return List.copyOf(byLine.values());
     }
 
     private List<List<String>> inOneShell(List<Block> transcripts) throws IOException, InterruptedException {
         var exchanges = transcripts.stream().flatMap(block -> block.exchanges().stream()).toList();
         var script = Files.writeString(Files.createTempFile("transcript", ".jsh"), Shell.typed(exchanges));
-        var arguments = new ArrayList<>(List.of("jshell", String.valueOf(lab), "--script", script.toString()));
+        var arguments = new ArrayList<>(List.of("jshell", "--script", script.toString()));
+        if (!transcripts.get(0).has("large")) {
+            arguments.add(String.valueOf(lab));
+        }
         if (transcripts.get(0).has("cluster")) {
             arguments.addAll(List.of("--brokers", "3"));
         }
