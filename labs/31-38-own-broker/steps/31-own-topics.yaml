@@ -3,7 +3,7 @@ name: own-topics
 title: A socket, and topics
 packageName: ownbroker
 minutes: 180
-taskMinutes: 55
+taskMinutes: 60
 learn: open a socket and answer a Kafka client's first requests
 moment: An unmodified Admin client creates two topics on your broker and lists them.
 
@@ -12,7 +12,7 @@ steps:
     title: Answer ApiVersions
     kind: core
     minutes: 60
-    taskMinutes: 3
+    taskMinutes: 5
     file: Server.java, Frames.java, Request.java, Versions.java
     hints:
       - level: question
@@ -39,7 +39,7 @@ steps:
     title: Say who you are
     kind: core
     minutes: 50
-    taskMinutes: 14
+    taskMinutes: 15
     file: Settings.java, MetadataRequests.java
     hints:
       - level: question
@@ -62,7 +62,7 @@ steps:
     title: Create topics
     kind: core
     minutes: 45
-    taskMinutes: 25
+    taskMinutes: 27
     file: Topics.java, Broker.java
     hints:
       - level: question

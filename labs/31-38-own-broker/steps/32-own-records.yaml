@@ -3,7 +3,7 @@ name: own-records
 title: Records in, records out
 packageName: ownbroker
 minutes: 170
-taskMinutes: 85
+taskMinutes: 90
 learn: store batches in partitions and serve them to consumers
 moment: "An unmodified producer and consumer exchange 3000 readings through your broker."
 
@@ -12,7 +12,7 @@ steps:
     title: Take records
     kind: core
     minutes: 60
-    taskMinutes: 25
+    taskMinutes: 30
     file: Topics.java, Partition.java
     hints:
       - level: question

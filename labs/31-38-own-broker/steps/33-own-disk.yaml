@@ -3,7 +3,7 @@ name: own-disk
 title: Records that survive
 packageName: ownbroker
 minutes: 210
-taskMinutes: 115
+taskMinutes: 120
 learn: keep records despite a kill or a torn file, store a retried batch only once, and let a Fetch wait
 moment: Your broker is killed twice under load, and every acknowledged reading is stored exactly once.
 
@@ -12,7 +12,7 @@ steps:
     title: Survive a kill
     kind: core
     minutes: 70
-    taskMinutes: 20
+    taskMinutes: 25
     file: Journal.java, SingleNode.java, State.java
     hints:
       - level: question

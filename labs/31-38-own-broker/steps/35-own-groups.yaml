@@ -3,7 +3,7 @@ name: own-groups
 title: Consumers that share
 packageName: ownbroker
 minutes: 200
-taskMinutes: 105
+taskMinutes: 110
 learn: rebalance a group, detect dead members, and run Kafka Streams
 moment: The word count from lab 12 runs on your broker.
 
@@ -12,7 +12,7 @@ steps:
     title: Rebalance
     kind: core
     minutes: 80
-    taskMinutes: 35
+    taskMinutes: 40
     file: Group.java
     hints:
       - level: question

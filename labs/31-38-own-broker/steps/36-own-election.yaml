@@ -3,7 +3,7 @@ name: own-election
 title: Three processes, one leader
 packageName: ownbroker
 minutes: 210
-taskMinutes: 90
+taskMinutes: 95
 learn: let three processes find each other and elect a leader
 moment: An unmodified Admin client sees a leader, and then a new one after the first is killed.
 
@@ -36,7 +36,7 @@ steps:
     title: Elect a leader
     kind: core
     minutes: 75
-    taskMinutes: 40
+    taskMinutes: 45
     file: Election.java, Raft.java
     hints:
       - level: question

@@ -3,7 +3,7 @@ name: own-replication
 title: A majority has it
 packageName: ownbroker
 minutes: 210
-taskMinutes: 120
+taskMinutes: 125
 learn: copy the journal to the followers and acknowledge a write once a majority has it
 moment: "A producer writes while the followers are killed in turn, and nothing is lost."
 
@@ -12,7 +12,7 @@ steps:
     title: Copy the journal
     kind: core
     minutes: 125
-    taskMinutes: 75
+    taskMinutes: 80
     file: Replication.java, Excerpt.java
     hints:
       - level: question

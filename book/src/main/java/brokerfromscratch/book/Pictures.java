@@ -38,7 +38,10 @@ final class Pictures {
             }
         }
         for (var part : sources.course().parts()) {
-            pictures.put("map-" + part.key() + ".svg", marked(pictures.get("map.svg"), part.key()));
+            var map = marked(pictures.get("map.svg"), part.key());
+            if (map.contains("class=\"marked\"")) {             // the small broker is no part of this map
+                pictures.put("map-" + part.key() + ".svg", map);
+            }
         }
         for (int lab = 31; lab <= 38; lab++) {
             pictures.put("own-classes-" + lab + ".svg", classesAfter(pictures.get("own-classes.svg"), lab));
