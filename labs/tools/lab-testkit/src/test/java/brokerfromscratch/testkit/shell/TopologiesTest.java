@@ -14,11 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.TimeWindows;
+import org.apache.kafka.streams.state.WindowStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -90,7 +92,8 @@ class TopologiesTest {
         var alarms = builder.stream("alarms");
         alarms.leftJoin(builder.stream("doors"), (alarm, door) -> "no door", JoinWindows.ofTimeDifferenceWithNoGrace(length))
             .to("unexplained");
-        alarms.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(length)).emitStrategy(EmitStrategy.onWindowClose()).count()
+        alarms.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(length)).emitStrategy(EmitStrategy.onWindowClose())
+            .count(Materialized.<Object, Long, WindowStore<Bytes, byte[]>>as("open").withRetention(Duration.ofHours(1)))
             .toStream((window, count) -> window.key()).mapValues(count -> count.toString()).to("counts");
         for (int minute = 1; minute <= 4; minute++) {
             produce("alarms", "c" + minute, "too warm", minute * 60_000L);
@@ -98,8 +101,8 @@ class TopologiesTest {
 
         streams(builder);
 
-        assertThat(records("unexplained")).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
-        assertThat(records("counts")).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
+        assertThat(records("unexplained")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
+        assertThat(records("counts")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
     }
 
     private String text() {
