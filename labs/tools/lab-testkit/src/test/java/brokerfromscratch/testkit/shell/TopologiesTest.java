@@ -2,6 +2,7 @@ package brokerfromscratch.testkit.shell;
 
 import static brokerfromscratch.testkit.shell.ShellCommands.cluster;
 import static brokerfromscratch.testkit.shell.ShellCommands.produce;
+import static brokerfromscratch.testkit.shell.ShellCommands.records;
 import static brokerfromscratch.testkit.shell.ShellCommands.topic;
 import static brokerfromscratch.testkit.shell.StreamsCommands.stores;
 import static brokerfromscratch.testkit.shell.StreamsCommands.streams;
@@ -10,9 +11,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.EmitStrategy;
+import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.TimeWindows;
+import org.apache.kafka.streams.state.WindowStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -75,6 +83,26 @@ class TopologiesTest {
         stores(app);
 
         assertThat(text()).contains("no topic matches ship-.* yet", "c7 = 1").doesNotContain("stopped waiting");
+    }
+
+    @Test
+    @DisplayName("that reports each closed window, however quickly the records arrive")
+    void closedWindows() throws Exception {
+        var length = Duration.ofSeconds(10);
+        var alarms = builder.stream("alarms");
+        alarms.leftJoin(builder.stream("doors"), (alarm, door) -> "no door", JoinWindows.ofTimeDifferenceWithNoGrace(length))
+            .to("unexplained");
+        alarms.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(length)).emitStrategy(EmitStrategy.onWindowClose())
+            .count(Materialized.<Object, Long, WindowStore<Bytes, byte[]>>as("open").withRetention(Duration.ofHours(1)))
+            .toStream((window, count) -> window.key()).mapValues(count -> count.toString()).to("counts");
+        for (int minute = 1; minute <= 4; minute++) {
+            produce("alarms", "c" + minute, "too warm", minute * 60_000L);
+        }
+
+        streams(builder);
+
+        assertThat(records("unexplained")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
+        assertThat(records("counts")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
     }
 
     private String text() {
