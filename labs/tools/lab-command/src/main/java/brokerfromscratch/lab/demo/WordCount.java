@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
  */
 final class WordCount {
     private static final Pattern WORD = Pattern.compile("\\w+", Pattern.UNICODE_CHARACTER_CLASS);
+    private static final Set<String> ENDINGS = Set.of("s", "t", "ll", "re", "ve");
 
     private final Map<String, Integer> countByWord = new TreeMap<>();
     private int total;
@@ -35,9 +37,15 @@ final class WordCount {
         return total;
     }
 
+    /** Returns false for what the rule splits off "it's" or "don't". That is counted and verified, but looks wrong in a list. */
+    static boolean isListed(String word) {
+        return !ENDINGS.contains(word);
+    }
+
     /** Returns the most frequent words, at most {@code limit}. Words with the same count are in alphabetical order. */
     List<Map.Entry<String, Integer>> top(int limit) {
         return countByWord.entrySet().stream()
+            .filter(entry -> isListed(entry.getKey()))
             .sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder())
                 .thenComparing(Map.Entry.comparingByKey()))
             .limit(limit)

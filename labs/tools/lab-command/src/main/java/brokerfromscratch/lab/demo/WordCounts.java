@@ -64,6 +64,7 @@ final class WordCounts implements AutoCloseable {
 
     private String mostFrequent() {
         return countByWord.entrySet().stream()
+            .filter(entry -> WordCount.isListed(entry.getKey()))
             .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder()).thenComparing(Map.Entry.comparingByKey()))
             .limit(SHOWN)
             .map(entry -> entry.getKey() + " " + entry.getValue())

@@ -29,6 +29,15 @@ class WordCountTest {
     }
 
     @Test
+    @DisplayName("counts the endings of contractions, as lab 12 does, but doesn't list them")
+    void endings() {
+        words.add("It's Kafka's");
+
+        assertThat(words.countByWord()).containsEntry("s", 2);
+        assertThat(words.top(2)).containsExactly(entry("it", 1), entry("kafka", 1));
+    }
+
+    @Test
     @DisplayName("finds no word in a blank line")
     void blank() {
         words.add("");
