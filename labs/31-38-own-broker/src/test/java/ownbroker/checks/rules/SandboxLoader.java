@@ -32,6 +32,7 @@ final class SandboxLoader extends ClassLoader {
 
     SandboxLoader(ClassLoader usual) {
         super(usual);
+        setDefaultAssertionStatus(true);            // your assert statements count, however the tests were started
     }
 
     @Override

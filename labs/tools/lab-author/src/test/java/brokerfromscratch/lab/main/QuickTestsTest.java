@@ -73,6 +73,16 @@ class QuickTestsTest {
     }
 
     @Test
+    @DisplayName("fails a right answer whose own assert is false")
+    void falseAssert() throws IOException {
+        var body = Task.bodyOf("assert followerSize < 0 : \"my guess\";\n" + String.join("\n", REFUSED.task().body()));
+
+        var report = tests.ofTasks(write(with(REFUSED, body)), List.of(REFUSED));
+
+        assertThat(report.failures()).contains("my guess", "at Replication.onRefused");
+    }
+
+    @Test
     @DisplayName("names the line of a stub, without a stack trace")
     void stub() throws IOException {
         var sources = write(with(REFUSED, REFUSED.task().stub()));
