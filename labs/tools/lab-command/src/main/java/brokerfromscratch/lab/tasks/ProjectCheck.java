@@ -123,7 +123,8 @@ public final class ProjectCheck {
             return Optional.empty();
         }
         return found(Kind.CONFLICT, "Git has left an unresolved conflict at " + String.join(", ", places) + ".",
-            "Keep the version that you want, delete the rest with its marks (<<<<<<<, |||||||, =======, >>>>>>>), and commit.");
+            "Keep the version that you want, and delete the rest with its marks (<<<<<<<, |||||||, =======, >>>>>>>).",
+            "Then run \"git add labs\".", "Finish a merge with \"git commit\", or a rebase with \"git rebase --continue\".");
     }
 
     /** In a file that can be parsed, a single mark is just part of a comment. */
