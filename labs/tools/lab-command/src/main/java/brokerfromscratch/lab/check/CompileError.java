@@ -1,5 +1,7 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.pieces.Token;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,8 +23,6 @@ public final class CompileError {
         Map.entry("compiler.err.expected3", "something is missing here"),
         Map.entry("compiler.err.premature.eof", "the file ends too early: a '}' is missing somewhere above"),
         Map.entry("compiler.err.missing.ret.stmt", "this method can reach its end without a `return`"),
-        Map.entry("compiler.err.unreachable.stmt",
-            "this line is never reached; is there still a `throw todo(...)` before it?"),
         Map.entry("compiler.err.unreported.exception.need.to.catch.or.throw",
             "this can throw a checked exception; the method must catch it or declare it with `throws`"),
         Map.entry("compiler.err.var.might.not.have.been.initialized",
@@ -41,6 +41,9 @@ public final class CompileError {
     /** Before a dot, javac reports an unknown class as a variable. */
     private static final Pattern MAY_BE_CLASS = Pattern.compile("class\\s.*|variable\\s+\\p{Lu}.*\\p{Ll}.*");
     private static final Pattern PACKAGE = Pattern.compile("\\b(java|org)\\.([a-z]+\\.)+");
+    /** The stubs of the large broker and the small one, as {@link #codeOf} returns them. */
+    private static final Pattern STUB = Pattern.compile(
+        "throw (todo|new UnsupportedOperationException(?= \\( \"" + Task.YOUR_TURN + ")) \\(.*?\\) ;");
 
     private CompileError() {}
 
@@ -110,6 +113,9 @@ public final class CompileError {
             lines.add(newer.get());
         } else if (error.getCode() != null && error.getCode().startsWith("compiler.err.cant.resolve")) {
             lines.addAll(unknownName(javac, error));
+        } else if ("compiler.err.unreachable.stmt".equals(error.getCode())) {
+            lines.add("this line is never reached; " + whyUnreachable(error));
+            javac.forEach(line -> lines.add("javac: " + line));
         } else if (PLAIN_WORDS.containsKey(error.getCode())) {
             lines.add(PLAIN_WORDS.get(error.getCode()));
             javac.forEach(line -> lines.add("javac: " + line));
@@ -117,6 +123,24 @@ public final class CompileError {
             lines.addAll(javac);
         }
         return lines;
+    }
+
+    /** Blames a stub only if it is this statement or the one before it, because other methods may still have theirs. */
+    private static String whyUnreachable(Diagnostic<? extends JavaFileObject> error) {
+        var source = sourceOf(error);
+        var start = (int) Math.max(0, Math.min(error.getStartPosition(), source.length()));
+        if (STUB.matcher(codeOf(source.substring(start))).lookingAt()) {
+            return "it's left over from the stub, so delete it";
+        }
+        var before = codeOf(source.substring(0, start));
+        return STUB.matcher(before).results().filter(stub -> stub.end() == before.length()).findFirst()
+            .map(stub -> "delete the stub's `throw %s(...)` before it".formatted(stub.group(1)))
+            .orElse("does the code before it always return, throw or loop?");
+    }
+
+    /** Returns the words of some code with one blank between them, and without comments. */
+    private static String codeOf(String text) {
+        return String.join(" ", Token.wordsOf(Token.allIn(text)));
     }
 
     private static String sourceOf(Diagnostic<? extends JavaFileObject> error) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A compiler error")
@@ -34,6 +35,19 @@ class NewerJavaTest {
     @ValueSource(strings = {"list.getLats()", "new Box(1).getLast()", "var size = list.size"})
     void misspelled(String statement) throws IOException {
         assertThat(errorOf(statement)).contains("misspelled");
+    }
+
+    @ParameterizedTest
+    @DisplayName("blames a stub for an unreachable line only if that stub is next to it")
+    @CsvSource(delimiter = '|', textBlock = """
+        return; throw new UnsupportedOperationException("Your turn: use")            | left over from the stub
+        return; throw todo("walk")                                                   | left over from the stub
+        throw new UnsupportedOperationException("Your turn: use"); /* mine */ return | new UnsupportedOperationException(...)`
+        throw todo("walk"); list.clear()                                             | `throw todo(...)`
+        if (any == null) { throw todo("walk"); } throw new Error(); list.clear()     | always return, throw or loop
+        """)
+    void unreachable(String statements, String advice) throws IOException {
+        assertThat(errorOf(statements + "; } Error todo(String what) { return null")).contains("never reached", advice);
     }
 
     private String errorOf(String statement) throws IOException {
