@@ -16,7 +16,6 @@ import brokerfromscratch.lab.tasks.TaskNames;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.IOException;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -52,7 +51,8 @@ public final class StartCommand extends LearnerCommand {
     private boolean tasks;
 
     @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: replace "
-        + "our answer to one task, such as originalOf, with a stub. Nothing else changes.")
+        + "our answer to one task, such as originalOf, with a stub. Nothing else changes. For your own answer, use "
+        + "./lab reset TASK.")
     private String stub;
 
     @Override
@@ -68,7 +68,7 @@ public final class StartCommand extends LearnerCommand {
             return 0;
         }
         var chosen = step == null ? stepOption : step;
-        var task = namedTask(context);
+        var task = TaskNames.inPlaceOfLab(typed, context.course());
         if (task.isPresent()) {
             catchUp(task.get(), chosen, context);
             return 0;
@@ -88,18 +88,6 @@ public final class StartCommand extends LearnerCommand {
                 LearnerContext.type("start --tasks"));
         }
         return 0;
-    }
-
-    /** A word that is neither a lab nor a task gets the list of tasks if it looks like a method, and otherwise that of labs. */
-    private Optional<Piece> namedTask(LearnerContext context) {
-        var course = context.course();
-        if (typed == null || course.find(typed).isPresent() || !course.ownBrokerLabs().get(0).exists()) {
-            return Optional.empty();
-        }
-        var names = new TaskNames(course.ownBroker().pieces().tasks());
-        var meansTask = names.knows(typed) || typed.matches(".*[a-z][A-Z.].*");
-        return meansTask ? Optional.of(names.find(typed, "instead of '" + typed + "', name a lab or one of these tasks"))
-            : Optional.empty();
     }
 
     private void catchUp(Piece task, Integer stepOrNull, LearnerContext context) throws IOException {

@@ -39,7 +39,7 @@ class ResetTest {
         assertThat(course.file().resolveSibling("Mine.java")).doesNotExist();
         assertThat(kept()).extracting(file -> file.getFileName().toString()).containsExactly("Mine.java", "Segment.java");
         assertThat(kept().get(1)).content().contains("int size = 42;");
-        assertThat(said).contains("Restored: Mine.java, Segment.java", "Your files are saved in",
+        assertThat(said).contains("Restored: Segment.java", "Removed: Mine.java", "To get your work back", "Your files are saved in",
             kept().get(1).getParent().getParent().getParent().getFileName().toString());
         assertThat(course.progress().lab("02").isGreen(1)).isFalse();
         assertThat(course.progress().lab("02").isFinished()).isFalse();
