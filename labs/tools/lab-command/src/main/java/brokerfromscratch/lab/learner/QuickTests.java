@@ -14,7 +14,7 @@ import brokerfromscratch.lab.tasks.Passed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs the quick tests of the learner's step for {@code lab watch}, before its checks. Only one thread may call {@link #run}. */
 final class QuickTests implements AutoCloseable {
@@ -29,25 +29,32 @@ final class QuickTests implements AutoCloseable {
     }
 
     /**
-     * Task by task, it also tests the earlier tasks that were reopened or edited. Returns nothing if there is no task, or if no
-     * test could run. The checks report a compile error themselves.
+     * Task by task, it also tests the earlier tasks that haven't passed as they are now. At the other paces, it leaves a compile
+     * error to the checks.
      */
-    Optional<RulesReport> run() {
+    QuickResult run() {
         if (lab == null) {
-            return Optional.empty();
+            return QuickResult.NONE;
         }
         var passed = Passed.of(context);
+        var isAtTaskPace = context.hasPace(Pace.TASKS);
         var step = new Stop(Integer.parseInt(lab.lab()), context.step(lab.file(), null).number());
-        var pending = context.hasPace(Pace.TASKS) ? passed.pending() : List.<Piece>of();
-        var tasks = lab.pieces().tasks().stream().filter(task -> Stop.of(task).equals(step) || pending.contains(task)).toList();
-        if (tasks.isEmpty()) {
-            return Optional.empty();
+        var pending = isAtTaskPace ? passed.pending() : List.<Piece>of();
+        var current = lab.pieces().tasks().stream().filter(task -> Stop.of(task).equals(step) || pending.contains(task)).toList();
+        var leftBehind = passed.unproven().stream().filter(task -> isAtTaskPace && !current.contains(task)).toList();
+        if (current.isEmpty() && leftBehind.isEmpty()) {
+            return QuickResult.NONE;
         }
+        var report = test(Stream.concat(current.stream(), leftBehind.stream()).toList());
+        passed.note(report);
+        var isShown = report.compiles() ? report.exitCode() != NotJudged.EXIT_CODE : isAtTaskPace;
+        return isShown ? new QuickResult(report, leftBehind) : QuickResult.NONE;
+    }
+
+    private RulesReport test(List<Piece> tasks) {
         try {
             tests = tests == null ? new RulesRun(context.repository(), lab.check(), lab::pieces) : tests;
-            var report = tests.ofTasks(lab.sourceRoot(), tasks);
-            passed.note(report);
-            return Optional.of(report).filter(any -> report.compiles() && report.exitCode() != NotJudged.EXIT_CODE);
+            return tests.ofTasks(lab.sourceRoot(), tasks);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,6 +15,8 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.ProjectCheck;
@@ -41,7 +43,8 @@ import picocli.CommandLine.Parameters;
     "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs.",
     "Once a task has passed, the key a shows our answer and our reasoning, and n gets the next task.",
     "Task by task, naming a later lab jumps there, with our answers to skipped tasks. At a terminal, it asks first.",
-    "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
+    "Without a terminal, it prints each report instead, and begins with the next task if yours has passed.",
+    "Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")
@@ -56,7 +59,7 @@ public final class WatchCommand implements Callable<Integer> {
         Optional.ofNullable(typed).or(context.progress()::current).filter(any -> command == null)
             .flatMap(name -> ProjectCheck.before(context.lab(name), context)).ifPresent(Mishap::refuse);
         var route = typed == null ? TaskRoute.current(context) : TaskRoute.through(context.lab(typed), context);
-        var opening = command == null && route.isPresent() ? bringTask(route.get(), context) : List.<String>of();
+        var opening = command == null && route.isPresent() ? open(route.get(), context) : List.<String>of();
         var lab = Optional.of(context.lab(typed));
         for (var isNew = false; lab.isPresent(); isNew = true) {
             var project = new WatchedProject(context, lab.get(),
@@ -69,7 +72,7 @@ public final class WatchCommand implements Callable<Integer> {
             if (lab.isPresent() && command == null && TaskRoute.through(lab.get(), context).isPresent()) {
                 typed = null;
                 var onward = TaskRoute.through(lab.get(), context).get();
-                opening = project.hasChangedLab() ? follow(onward, context) : bringTask(onward, context);
+                opening = project.hasChangedLab() ? follow(onward, context) : goOn(onward, context);
                 lab = Optional.of(context.lab(null));
             }
         }
@@ -84,25 +87,46 @@ public final class WatchCommand implements Callable<Integer> {
         return List.of(line);
     }
 
-    /** Does what {@code lab start} does, if the learner is ready for the next task. Returns what that has printed. */
-    private List<String> bringTask(TaskRoute route, LearnerContext context) throws IOException {
-        var printed = new ByteArrayOutputStream();
-        var silent = LearnerContext.at(context.repository(), Terminal.into(new PrintStream(printed, true, UTF_8)));
+    /**
+     * Jumps to the lab that the learner has named, if any. At a terminal, a begun project otherwise stays at its step, because
+     * the next stub could stop the broker in this step's example. Returns what it has printed.
+     */
+    List<String> open(TaskRoute route, LearnerContext context) throws IOException {
         var skipped = typed == null ? List.<Piece>of() : route.skippedOnWayTo((OwnBrokerLab) context.lab(typed));
         if (!skipped.isEmpty() && context.terminal().isInteractive() && !String.valueOf(context.terminal().ask(
                 "Jump to lab %s, with our answers to %d tasks? [y/N]".formatted(typed, skipped.size()))).matches("(?i)y(es)?")) {
             typed = null;
         }
-        var isElsewhere = typed != null && route.stepIn(context.lab(typed).lab()).isEmpty();
-        if (isElsewhere || route.canGoOn()) {
-            var quiet = TaskRoute.through(context.course().ownBrokerLabs().get(0), silent).orElseThrow();
-            if (isElsewhere) {
-                quiet.open((OwnBrokerLab) context.lab(typed), null, false);
-            } else {
-                quiet.goOn(false);
-                typed = null;
-            }
+        if (typed != null && route.stepIn(context.lab(typed).lab()).isEmpty()) {
+            return printedBy(quiet -> quiet.open((OwnBrokerLab) context.lab(typed), null, false), context);
         }
+        var lacksCode = route.here().equals(Stop.BEGINNING) || context.course().ownBroker().read().isIncomplete();
+        if (lacksCode || !context.terminal().isInteractive()) {
+            return goOn(route, context);
+        }
+        if (route.canGoOn()) {
+            context.progress().started(String.valueOf(route.here().lab()));     // they may come from a finished lab elsewhere
+        }
+        return List.of();
+    }
+
+    /** Does what {@code lab start} does, if the learner is ready for the next task. Returns what that has printed. */
+    List<String> goOn(TaskRoute route, LearnerContext context) throws IOException {
+        if (!route.canGoOn()) {
+            return List.of();
+        }
+        typed = null;
+        return printedBy(quiet -> quiet.goOn(false), context);
+    }
+
+    private interface Start {
+        void runOn(TaskRoute route) throws IOException;
+    }
+
+    private static List<String> printedBy(Start start, LearnerContext context) throws IOException {
+        var printed = new ByteArrayOutputStream();
+        var silent = LearnerContext.at(context.repository(), Terminal.into(new PrintStream(printed, true, UTF_8)));
+        start.runOn(TaskRoute.through(context.course().ownBrokerLabs().get(0), silent).orElseThrow());
         var lines = printed.toString(UTF_8).lines().toList();
         lines.forEach(line -> context.terminal().say("%s", line));
         return lines;
@@ -129,8 +153,8 @@ public final class WatchCommand implements Callable<Integer> {
                 return print(lab, jobs, quickTests, project, engine, context);
             }
             try (var open = screen.get()) {
-                if (route.isPresent() && !opening.isEmpty()) {
-                    state.show("Your project has changed", opening);
+                if (route.isPresent()) {
+                    state.beginWith(opening);
                 } else if (isNew) {
                     state.chapter(false);
                 }
@@ -156,7 +180,8 @@ public final class WatchCommand implements Callable<Integer> {
                 if (mishap.isPresent() || project.hasChangedLab()) {
                     return false;
                 }
-                var report = quickTests.run();
+                var report = Optional.of(quickTests.run()).filter(QuickResult::hasRun).map(QuickResult::report)
+                    .filter(RulesReport::compiles);             // the checks print a compile error
                 report.ifPresent(quick -> {
                     terminal.say("%n%s  The quick tests", now());
                     quick.lines().forEach(line -> terminal.say("%s", line));

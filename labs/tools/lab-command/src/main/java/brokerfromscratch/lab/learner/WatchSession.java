@@ -48,9 +48,7 @@ final class WatchSession implements JobListener {
                 while (key == FullScreen.NONE && events.isEmpty() && drawn.equals(screen.window())) {
                     key = screen.key(POLL_MS);
                 }
-                while (!events.isEmpty()) {
-                    events.remove().run();
-                }
+                runEvents();
                 state.press(key, drawn, moment);
             }
         } finally {
@@ -59,6 +57,12 @@ final class WatchSession implements JobListener {
                 engine.abandon();
                 checks.join(POLL_MS);
             }
+        }
+    }
+
+    void runEvents() {
+        while (!events.isEmpty()) {
+            events.remove().run();
         }
     }
 
@@ -107,9 +111,9 @@ final class WatchSession implements JobListener {
             events.add(state::followProject);
             return false;
         }
-        var report = quickTests.run();
-        var isAll = report.filter(quickTests::saysAll).isPresent();
-        events.add(() -> state.quickTested(report.orElse(null), isAll));
+        var quick = quickTests.run();
+        var isAll = quickTests.saysAll(quick.report());
+        events.add(() -> state.quickTested(quick, isAll));
         return !isAll;
     }
 

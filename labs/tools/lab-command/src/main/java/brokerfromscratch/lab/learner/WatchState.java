@@ -12,7 +12,6 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.screen.Line;
@@ -22,8 +21,10 @@ import brokerfromscratch.lab.screen.WatchScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
+import brokerfromscratch.lab.tasks.TaskStartText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,11 +34,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What the screen of {@code lab watch} shows, and how results and keys change it. One thread calls all methods. */
 final class WatchState {
     private static final String MOMENT = "The moment";
     private static final String REPORT = "The report";
+    private static final String NOT_JUDGED = "Nothing was judged";
+
+    /** How far the latest save has come. Results of a later phase are still those of the save before. */
+    private enum Phase { OPENING, QUICK_TESTS, CHECKS, ENDED }
 
     private final LearnerContext context;
     private final CourseLab lab;
@@ -46,8 +52,9 @@ final class WatchState {
     private final List<String> ofMoment = new ArrayList<>();
     private Standing standing;
     private List<String> differences = List.of();       // from the guided way, after a failure
-    private RulesReport quick;              // null if the step has no quick test that can run
-    private boolean isCheckStale;           // the quick tests have run since the last check ended
+    private List<String> news = List.of();              // how lab has changed the project; shown until the first save
+    private QuickResult quick = QuickResult.NONE;
+    private Phase phase = Phase.OPENING;
     private String status = "";
     private String answer;                  // takes the place of the status until the next key or result; null for none
     private Page page;                      // null while the main screen is shown
@@ -76,18 +83,30 @@ final class WatchState {
         if (mishap != null) {
             return mishap.lines(window, "The tests go on as soon as you've fixed this.");
         }
-        return showsTasks() ? WatchScreen.ofTasks(standing, quick, afterTasks(), shown, window)
+        return showsTasks() ? WatchScreen.ofTasks(standing, taskText(), shown, window)
             : WatchScreen.lines(standing, differences, afterwards(), shown, window);
     }
 
-    /** The quick tests come first. A failing one gives way as soon as its step is green, because it blocks nothing. */
+    /** Task by task, only a red check or the end of the lab takes the place of the tasks. */
     private boolean showsTasks() {
-        if (quick == null || isCheckStale) {
-            return quick != null;
+        if (phase != Phase.ENDED) {
+            return isTaskByTask() || quick.hasRun();
         }
-        var isStepGreen = quick.verdicts().stream().map(Verdict::task)
-            .allMatch(task -> lab.lab().equals(String.valueOf(task.lab())) && standing.report().isGreen(task.step()));
-        return quick.exitCode() == 0 ? isStepGreen && canGoOn() && !standing.isDone() : !isStepGreen;
+        if (quick.needsWork()) {
+            return true;                    // even if the step is green, because a client can't see every fault
+        }
+        if (standing.isRed() || !isTaskByTask()) {
+            return false;
+        }
+        return !standing.isDone() || !quick.failing().isEmpty();
+    }
+
+    private boolean isTaskByTask() {
+        return route().isPresent() && !isInOtherLanguage();
+    }
+
+    private boolean isInOtherLanguage() {
+        return standing.report().judge() instanceof OutsideRun run && !run.command().isEmpty();
     }
 
     private Optional<TaskRoute> route() {
@@ -98,8 +117,32 @@ final class WatchState {
         return route().filter(TaskRoute::canGoOn).isPresent();
     }
 
+    private WatchScreen.TaskText taskText() {
+        var step = isTaskByTask() ? context.step(lab.file(), null)
+            : lab.file().step(quick.report().verdicts().get(0).task().step());
+        var heading = news.isEmpty() ? List.of("Step %d: %s".formatted(step.number(), step.title())) : news;
+        var verdicts = new ArrayList<>(quick.lines());
+        if (!quick.report().compiles() && phase == Phase.ENDED) {
+            verdicts.addAll(differences);
+        }
+        return new WatchScreen.TaskText(heading, afterTasks().strip(), verdicts);
+    }
+
     private String afterTasks() {
-        return (offerOfReasoning() + example() + (canGoOn() ? "Press n to go on." : "")).strip();
+        var hasVerdict = quick.hasRun() || phase == Phase.ENDED;
+        if (!hasVerdict || !quick.report().compiles()) {
+            return "";
+        }
+        if (phase == Phase.ENDED && standing.isDone()) {
+            return notCounting() + afterwards();
+        }
+        return notCounting() + offerOfReasoning() + example() + (canGoOn() ? "Press n to go on." : "");
+    }
+
+    private String notCounting() {
+        return quick.failing().stream().filter(Passed.of(context)::isSettled).map(Verdict::titleOf)
+            .map("A green step lets you go on, but %s doesn't count until its quick tests pass.\n"::formatted)
+            .collect(Collectors.joining());
     }
 
     private String example() {
@@ -126,9 +169,17 @@ final class WatchState {
         answer = null;
     }
 
+    /** @param printed what {@code lab} said when it brought this step */
+    void beginWith(List<String> printed) {
+        news = TaskStartText.forWatch(printed);
+    }
+
+    /** Begins the first run, or that of a save. It closes the pages that are about the run before. */
     void looked(Optional<Mishap> found) {
+        news = phase == Phase.OPENING ? news : List.of();
+        phase = Phase.QUICK_TESTS;
         mishap = found.map(each -> new Page("Nothing was tested", each.lines(), 0)).orElse(null);
-        page = found.isPresent() ? null : page;
+        page = found.isPresent() || isOpen(REPORT) || isOpen(NOT_JUDGED) ? null : page;
     }
 
     /** Ends this screen, so that the command opens the lab which the project is in now. */
@@ -138,41 +189,47 @@ final class WatchState {
     }
 
     void notJudged(String why) {
-        status = "Save a file to try again.";
-        page = new Page("Nothing was judged", List.of(why), 0);
+        if (phase == Phase.QUICK_TESTS) {
+            quick = QuickResult.NONE;
+        }
+        status = "The checks weren't judged. Save a file to try again.";
+        page = quick.needsWork() ? page : new Page(NOT_JUDGED, List.of(why), 0);
     }
 
-    void show(String title, List<String> text) {
-        page = new Page(title, text, 0);
-    }
-
-    void quickTested(RulesReport reportOrNull, boolean isAll) {
-        var isWin = reportOrNull != null && reportOrNull.exitCode() == 0 && quick != null && quick.exitCode() != 0;
+    /** @param isAll true if no check follows */
+    void quickTested(QuickResult result, boolean isAll) {
+        var isWin = quick.needsWork() && result.hasRun() && !result.needsWork();
         page = isWin ? null : page;
-        quick = reportOrNull;
-        isCheckStale = true;
-        if (quick != null) {
-            tell(isAll ? "Tested at %s. Save a file to test again.".formatted(WatchCommand.now())
-                : quick.exitCode() == 0 ? "Kafka's clients are next ..." : "The step's check runs anyway ...");
+        quick = result;
+        phase = Phase.CHECKS;
+        if (isAll) {
+            tell("Tested at %s: %s. Save a file to test again.".formatted(WatchCommand.now(), quick.inWords()));
+        } else if (quick.needsWork()) {
+            tell("Not yet: %s. The step's check runs anyway ...".formatted(quick.inWords()));
+        } else if (quick.hasRun()) {
+            tell("Kafka's clients are next ...");
         }
     }
 
     void stepIsGreen(int step, LabReport soFar) {
         update.save(soFar);
-        status = "Step %d is green. Checking ...".formatted(step);
+        status = quick.needsWork() ? status : "Step %d is green. Checking ...".formatted(step);
     }
 
     /** A win closes the page that is open. After other results, the learner can read on. */
     void checked(Watch.Result result, List<String> fromBook) {
         differences = fromBook;
-        isCheckStale = false;
+        phase = Phase.ENDED;
         var wasDone = standing.isDone();
         standing = new Standing(result.report(), lab.home(), isBeforeMoment ? standing.before() : standing.holding());
+        standing = isTaskByTask() ? standing.withoutWins() : standing;      // there, the win is a task that passes
         isBeforeMoment = !result.isComplete();
         update.save(result.report());
         status = result.isComplete() ? "Checked at %s: %s. Save a file to check again.".formatted(WatchCommand.now(), verdict())
             : result.report().isOwnMomentGreen() ? "The earlier labs' checks are running ..." : "The moment is running ...";
-        if (standing.isWin() || standing.isDone() && !wasDone || isOpen(REPORT)) {
+        var hasFinished = standing.isDone() && !wasDone;
+        var outdatesPage = standing.isWin() || hasFinished || isOpen(REPORT);
+        if (outdatesPage && !showsTasks()) {
             page = null;
         }
         try {
@@ -183,8 +240,14 @@ final class WatchState {
     }
 
     private String verdict() {
-        if (standing.report().problem() != null) {
+        if (quick.needsWork()) {
+            return quick.inWords();
+        } else if (standing.report().problem() != null) {
             return "no check could run";
+        } else if (isTaskByTask() && standing.isRed()) {
+            return "a check fails";
+        } else if (!quick.failing().isEmpty()) {
+            return "an earlier task fails";
         } else if (standing.isDone()) {
             return context.progress().lab(lab.lab()).isFinished() ? "the lab is done" : "all is green";
         }
@@ -221,7 +284,7 @@ final class WatchState {
                 page = null;
             }
             case '\r', '\n', FullScreen.ESCAPE -> {
-                standing = page == null ? new Standing(standing.report(), lab.home(), standing.holding()) : standing;
+                standing = page == null ? standing.withoutWins() : standing;
                 page = null;
             }
             default -> page = page == null ? null : scrolled(key, window);
@@ -246,12 +309,13 @@ final class WatchState {
 
     /** Shows the next hint below those that were shown before. A task's answer comes only while its announcement is open. */
     private void hint() {
-        var hints = route().flatMap(route -> route.help().choose(Optional.ofNullable(quick)))
+        var hints = route().flatMap(route -> route.help().choose(Optional.of(quick.report()))
+                .or(() -> quick.failing().stream().findFirst()))
             .map(task -> Hints.ofTask(context, task)).or(() -> step().map(step -> Hints.ofStep(context, lab, step))
                 .filter(ofStep -> ofStep.task() == null || !showsTasks()))
             .filter(found -> !found.all().isEmpty()).orElse(null);
         if (hints == null) {
-            answer = showsTasks() ? "No task is open or failing."
+            answer = showsTasks() && !quick.needsWork() ? "No task is open or failing."
                 : "There's no hint for this one. Press c to see if the chapter helps.";
             return;
         }
@@ -287,7 +351,7 @@ final class WatchState {
     }
 
     private List<Piece> solved() {
-        return quick == null ? List.of() : TaskHelp.solvedIn(quick, context.course().ownBroker().read());
+        return quick.hasRun() ? TaskHelp.solvedIn(quick.report(), context.course().ownBroker().read()) : List.of();
     }
 
     /** Opens the chapter at the step, or where the reading for that step begins. After the last one, that is the moment. */
@@ -300,8 +364,9 @@ final class WatchState {
     }
 
     private void report(Window window) {
-        var lines = new ArrayList<>(quick == null ? List.<String>of() : quick.lines());
-        if (quick == null || !isCheckStale) {
+        var lines = new ArrayList<>(news);
+        lines.addAll(quick.hasRun() ? quick.report().lines() : List.of());
+        if (!quick.hasRun() || phase == Phase.ENDED) {
             lines.addAll(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
             lines.addAll(differences);
         }
@@ -311,7 +376,7 @@ final class WatchState {
 
     /** {@code lab moment} cannot start a program in another language, but the report has its moment. */
     private void moment(MomentProcess moment, Window window) throws IOException {
-        if (standing.report().judge() instanceof OutsideRun run && !run.command().isEmpty()) {
+        if (isInOtherLanguage()) {
             report(window);
             return;
         }
@@ -332,7 +397,7 @@ final class WatchState {
         if (advice.isPresent()) {
             isOver = canGoOn();
             nextLab = isOver ? lab.lab() : null;
-            answer = quick != null && quick.exitCode() != 0 ? "Not yet. To take our answer instead: "
+            answer = !route().get().pending().isEmpty() ? "Not yet. To take our answer instead: "
                 + LearnerContext.type("start --ours") : standing.isDone() ? advice.get() : "The lab's checks have to pass first.";
             return;
         }

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * @param verdicts     the tests of printed code, if a whole lab was tested, and then the tasks
  */
 public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
+    public static final String DOES_NOT_COMPILE = "Your code does not compile yet";
+
     private static final String INDENT = " ".repeat(10);
 
     public boolean compiles() {
@@ -42,8 +44,7 @@ public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
     /** Returns what {@code lab check --rules} prints. */
     public List<String> lines() {
         if (!compiles()) {
-            return Stream.concat(Stream.of("Your code does not compile yet"), compileError.stream().map(line -> "  " + line))
-                .toList();
+            return Stream.concat(Stream.of(DOES_NOT_COMPILE), compileError.stream().map(line -> "  " + line)).toList();
         }
         var skipped = tests(Kind.CANNOT_RUN);
         if (exitCode() == NotJudged.EXIT_CODE) {

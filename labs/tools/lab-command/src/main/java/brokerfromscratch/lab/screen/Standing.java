@@ -68,6 +68,16 @@ public record Standing(LabReport report, Path home, Set<String> before) {
         return !newSteps().isEmpty() || !newRequirements().isEmpty();
     }
 
+    /** Returns the same results with nothing left to celebrate. */
+    public Standing withoutWins() {
+        return new Standing(report, home, holding());
+    }
+
+    /** Returns true if no check could run, or one didn't pass. */
+    public boolean isRed() {
+        return report.problem() != null || next().isPresent();
+    }
+
     boolean isFirstWin() {
         return before.isEmpty() && isWin();
     }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** The screen of {@code lab watch}: what has just turned green, the requirement that is next, and at most one failure. */
 public final class WatchScreen {
     private static final String KEYS = "h hint   s step   c chapter   r report   m moment   n next lab   q quit";
+    private static final int LEAST_HEADING = 3;     // lines
 
     private final Standing standing;
     private final LabReport report;
@@ -43,25 +44,43 @@ public final class WatchScreen {
     }
 
     /**
-     * Returns the screen for the quick tests of a step's tasks.
+     * The parts of a task's screen, from top to bottom.
      *
-     * @param afterwards what to do next; it stands first, so that a long story can't push it out
+     * @param heading    the step, or what {@code lab} said when it brought the task; its beginning makes room for the verdicts
+     * @param afterwards what to do next; it stands above the verdicts, so that a long story can't push it out
      */
-    public static List<Line> ofTasks(Standing standing, RulesReport quick, String afterwards, String status, Window window) {
+    public record TaskText(List<String> heading, String afterwards, List<String> verdicts) {}
+
+    /** Returns the screen for a step's tasks and their quick tests. */
+    public static List<Line> ofTasks(Standing standing, TaskText text, String status, Window window) {
         var screen = new WatchScreen(standing, List.of(), window);
-        var step = standing.report().lab().step(quick.verdicts().get(0).task().step());
-        screen.add(Tone.PLAIN, "Step %d: %s\n".formatted(step.number(), step.title()));
-        if (!afterwards.isEmpty()) {
-            screen.add(Tone.STRONG, afterwards + "\n");
-        }
-        var lines = quick.lines().stream().flatMap(line -> Line.of(line.startsWith("ok ") ? Tone.GOOD
-            : line.startsWith("FAILED ") ? Tone.BAD : Tone.PLAIN, line, window.width()).stream()).toList();
-        var room = Math.max(1, window.room(KEYS) - screen.body.size());
-        screen.body.addAll(lines.size() <= room ? lines : lines.subList(0, room - 1));
-        if (lines.size() > room) {
-            screen.add(Tone.FAINT, "Press r for the rest.");
-        }
+        screen.fill(text);
         return window.frame(screen.title(), screen.body, status, KEYS.replace("n next lab", "n next"));
+    }
+
+    private void fill(TaskText text) {
+        var room = window.room(KEYS);
+        body.add(Line.EMPTY);
+        if (!text.afterwards().isEmpty()) {
+            add(Tone.STRONG, text.afterwards() + "\n");
+        }
+        text.verdicts().forEach(line -> add(toneOf(line), line));
+        var heading = Line.of(Tone.PLAIN, String.join("\n", text.heading()), window.width());
+        var shown = Math.min(heading.size(), Math.max(LEAST_HEADING, room - body.size()));
+        body.addAll(0, heading.subList(heading.size() - shown, heading.size()));
+        if (shown < heading.size()) {
+            body.set(0, new Line(Tone.FAINT, "Press r for all that has changed."));
+        }
+        if (body.size() > room) {
+            body.set(room - 1, new Line(Tone.FAINT, "Press r for the rest."));
+        }
+    }
+
+    private static Tone toneOf(String verdict) {
+        if (verdict.startsWith("ok ")) {
+            return Tone.GOOD;
+        }
+        return verdict.startsWith("FAILED ") || verdict.equals(RulesReport.DOES_NOT_COMPILE) ? Tone.BAD : Tone.PLAIN;
     }
 
     private Line title() {

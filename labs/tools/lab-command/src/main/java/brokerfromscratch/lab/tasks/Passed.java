@@ -93,7 +93,7 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
     }
 
     /** Returns the learner's answers that haven't passed, whether they are settled or not. */
-    List<Piece> unproven() {
+    public List<Piece> unproven() {
         return reached().filter(task -> project.state(task) == TaskState.READERS && !hasPassed(task)).toList();
     }
 

@@ -200,6 +200,11 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         }
     }
 
+    /** Returns what was printed, without the lines whose job the screen of {@code lab watch} does itself. */
+    public static List<String> forWatch(List<String> printed) {
+        return printed.stream().filter(line -> !line.matches(" {2}(open|test|then) {4}.*")).dropWhile(String::isBlank).toList();
+    }
+
     /** The reading includes the steps without a task that were passed over. */
     private String whereToRead(List<Piece> open) {
         var withinStep = open.isEmpty() ? "to its end" : "in step " + target.step();

@@ -95,8 +95,8 @@ class TaskHelpTest {
         assertThat(press(state, "h")).contains("lastSequence()");
 
         answer(first);
-        state.quickTested(new RulesReport(List.of(),
-            List.of(verdict(first, Verdict.Kind.PASSED), verdict(second, Verdict.Kind.FAILED))), false);
+        state.quickTested(new QuickResult(new RulesReport(List.of(),
+            List.of(verdict(first, Verdict.Kind.PASSED), verdict(second, Verdict.Kind.FAILED))), List.of()), false);
 
         assertThat(press(state, "q")).contains("FAILED", "Press a").doesNotContain("clients are next");
         assertThat(press(state, "a")).contains("lastSequence()", "tempting").doesNotContain("void requireNext");
