@@ -22,6 +22,10 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Matches a folded block, unless it has requirements for the reader's own design. The group is its title. */
     private static final Pattern FOLDED = Pattern.compile("(?m)^\\[%collapsible(?!\\.design).*\\R(\\..*)\\R====$(?s:.*?)^====$");
 
+    /** Matches a listing of given code. The group is its stand-in, which the text around it explains. */
+    private static final Pattern GIVEN_CODE =
+        Pattern.compile("(?ms)^ifdef::\\V+\\Rprogram::\\V+\\R\\V+\\R\\V+\\R// generated\\R(.*?)^endif::\\V+\\R");
+
     /** Matches the rest of a step in chapters 31 to 38, from its tour of our code on. */
     private static final Pattern FROM_TOUR =
         Pattern.compile("(?ms)^\\[discrete]\\R=== The (code around|given code).*?(?=^(\\[#[\\w-]+]\\R)?== )");
@@ -54,7 +58,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {
         var root = lab.repository().root();
         var file = root.resolve("book/chapters/" + lab.folder() + ".adoc");
-        var text = Files.exists(file) ? StandIns.removedFrom(MarkedLayer.text(file)) : "";
+        var text = Files.exists(file) ? StandIns.removedFrom(GIVEN_CODE.matcher(MarkedLayer.text(file)).replaceAll("$1")) : "";
         return new PlainText(root, LearnerContext.type("book", lab.lab())).of(edit.apply(text));
     }
 

@@ -71,6 +71,12 @@ class ChapterTest {
     }
 
     @Test
+    @DisplayName("prints the given code that a tour explains")
+    void tour() {
+        assertThat(String.join("\n", Chapter.of(COURSE.lab("31")).lines())).contains("ApiMessage handle(Request request) {");
+    }
+
+    @Test
     @DisplayName("opens at a requirement's section, or where the reading for it begins")
     void places() {
         var chapter = Chapter.of(COURSE.lab("02"));
