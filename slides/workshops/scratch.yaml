@@ -1,4 +1,4 @@
-title: A broker from an empty file
+title: A broker that survives a kill
 kind: From scratch, day one of three
 minutes: 420
 parts:
@@ -7,10 +7,10 @@ parts:
   - title: Say who you are
     slides: [31 frames, 31 threads, guided given, 31 failure-settings-self..wrong-settings-self]
   - title: Create topics
-    slides: [31 failure-validate..wrong-validate]
+    slides: [31 failure-validate..moment]
   - break: 10
   - title: Records in, records out
-    slides: [31 lock..moment, 32 title, 32 header..wrong-batches-from, 32 failure-may-send, guided gift-may-send, 32 moment]
+    slides: [32 title, 32 header..wrong-batches-from, 32 failure-may-send, guided gift-may-send, 32 moment]
   - lunch: 60
   - title: Survive a power loss
     slides: [33 title..failure, 33 journal..wrong-intact-entries]

@@ -134,7 +134,7 @@ record TaskSlides(Path root, String name) {
     }
 
     private static String commands(Piece stub) {
-        return "*Verdict:* `./lab check %1$d %2$d --rules` · *Stuck?* `./lab hint`, or chapter %1$d, step %2$d"
+        return "*Verdict:* `./lab watch` or `./lab check %1$d %2$d --rules` · *Stuck?* `./lab hint`, or chapter %1$d"
             .formatted(stub.lab(), stub.step());
     }
 }

@@ -39,6 +39,16 @@ class ScratchDaysTest {
     }
 
     @Test
+    @DisplayName("begin with the first task's command and with watch, and the room writes no code before that task")
+    void beginning() {
+        var before = SLIDES.stream().takeWhile(slide -> !slide.id().startsWith("task-")).toList();
+
+        assertThat(TEXT.substring(TEXT.indexOf("`./lab "))).startsWith("`./lab start self`");
+        assertThat(before).filteredOn(slide -> slide.work() > 0).map(Slide::source).singleElement().asString()
+            .containsSubsequence("#setup", "`./lab watch`", "[.notes]");
+    }
+
+    @Test
     @DisplayName("let a pair that missed a day join at that day's first lab")
     void joining() {
         assertThat(TEXT).containsSubsequence("task::is-enough", "`./lab start fetchOne`", "task::fetch-one",
@@ -75,7 +85,7 @@ class ScratchDaysTest {
             chapters.append(LabSteps.chapter(ROOT, deck.name()));
         }
 
-        assertThat(Pattern.compile("(?:challenge|guided way for) \"(.+?)\"").matcher(TEXT).results()).isNotEmpty()
+        assertThat(Pattern.compile("challenge \"(.+?)\"").matcher(TEXT).results()).isNotEmpty()
             .allSatisfy(title -> assertThat(chapters).containsPattern("(?m)^\\..*" + Pattern.quote(title.group(1)) + "$"));
     }
 }
