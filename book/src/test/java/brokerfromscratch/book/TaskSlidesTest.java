@@ -92,7 +92,7 @@ class TaskSlidesTest {
     }
 
     @Test
-    @DisplayName("that is its lab's last one is followed by the lab's check, after a start if later steps still bring code")
+    @DisplayName("that is its lab's last one is followed by the lab's check, with the commands that each pair needs first")
     void lastTask(@TempDir Path work) throws IOException {
         for (var deck : Deck.all(ROOT).stream().filter(Deck::isOfSmallBroker).toList()) {
             var slides = new TaskSlides(ROOT, deck.name());
@@ -105,8 +105,9 @@ class TaskSlidesTest {
 
             assertThat(deck.slides()).filteredOn(slide -> slide.id().equals("moment"))
                 .map(slide -> slide.source().substring(0, slide.source().indexOf("[.notes]"))).singleElement().asString()
-                .contains("[.command]\n" + (isInLastStep ? "" : start + "` and then ") + "`./lab check", catchUp)
-                .doesNotContain("--ours");
+                .contains("[.command]\n" + (isInLastStep ? "" : start + "` and then ") + "`./lab check")
+                .containsSubsequence("Behind?", catchUp, start + " --tasks --ours`")
+                .matches(text -> text.contains("later lab?* Skip this check") != deck.number().equals("38"));
         }
     }
 
