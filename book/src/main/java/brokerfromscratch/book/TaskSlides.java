@@ -7,34 +7,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Makes the slide that a line {@code task::vote[]} in a deck stands for, which stays up while the room works. Its goal comes
- * from the chapter, its stub from the pieces, and its minutes from the lab's YAML file.
+ * from the chapter, its stub from the pieces, and its minutes from that line, or else from the lab's YAML file.
  *
  * @param name of the deck, the chapter and the lab: {@code 36-own-election}
  */
 record TaskSlides(Path root, String name) {
     private static final Pattern LINE = Pattern.compile("(?m)^task::(.*)$");
     /** Older decks have {@code omit=1+2}. It is ignored, because only the box can tell its story from its requirements. */
-    private static final Pattern ARGUMENTS = Pattern.compile("([\\w-]+)\\[(?:omit=[\\d+]+,?)?(?:weight=([1-9]\\d?))?]\\s*");
+    private static final Pattern ARGUMENTS =
+        Pattern.compile("([\\w-]+)\\[(?:omit=[\\d+]+,?)?(?:weight=([1-9]\\d?)|minutes=([1-9]\\d?))?]\\s*");
     /** The slide has a place of its own for the command, so this sentence and the rest of its paragraph are left out. */
     private static final Pattern HOW_TO_TEST = Pattern.compile("(?:(?:Test|Check) your answer with )?`\\./lab check .*");
     private static final Pattern LINK = Pattern.compile("xref:\\S+?\\[(.*?)]|<<[\\w-]+,(.*?)>>");
     /** What fits across a slide at the size of a stub's code. */
     private static final int COLUMNS = 84;
 
-    /** @param minutes its share of the step's {@code taskMinutes} */
+    /** @param minutes as the deck says, or else its share of the step's {@code taskMinutes}, which include the reading */
     record Task(TaskBox box, int minutes) {
         String id() {
             return "task-" + box.name();
         }
     }
 
-    private record Line(TaskBox box, int weight) {}
+    private record Line(TaskBox box, int weight, Optional<Integer> minutes) {}
 
     /** Returns what the deck's lines with {@code task::} stand for, in their order. */
     List<Task> in(String deck) throws IOException {
@@ -47,8 +49,8 @@ record TaskSlides(Path root, String name) {
             var before = weightIn(step, lines.subList(0, tasks.size()));
             var perWeight = (double) taskMinutes(step) / weightIn(step, lines);
             // Rounding both ends makes the shares add up to the step's minutes.
-            var minutes = Math.round(perWeight * (before + line.weight)) - Math.round(perWeight * before);
-            tasks.add(new Task(line.box, (int) minutes));
+            var share = Math.round(perWeight * (before + line.weight)) - Math.round(perWeight * before);
+            tasks.add(new Task(line.box, line.minutes.orElse((int) share)));
         }
         return tasks;
     }
@@ -61,8 +63,9 @@ record TaskSlides(Path root, String name) {
         var arguments = ARGUMENTS.matcher(line.group(1));
         var box = boxes.stream().filter(each -> arguments.matches() && each.name().equals(arguments.group(1))).findFirst()
             .orElseThrow(() -> new IllegalArgumentException(
-                "`%s` must name a task of lab %s, as in `task::NAME[weight=3]`".formatted(line.group(), name)));
-        return new Line(box, arguments.group(2) == null ? 1 : Integer.parseInt(arguments.group(2)));
+                "`%s` must name a task of lab %s, as in `task::NAME[minutes=20]`".formatted(line.group(), name)));
+        return new Line(box, arguments.group(2) == null ? 1 : Integer.parseInt(arguments.group(2)),
+            Optional.ofNullable(arguments.group(3)).map(Integer::valueOf));
     }
 
     private static int weightIn(int step, List<Line> lines) {

@@ -57,7 +57,14 @@ class TaskSlidesTest {
     }
 
     @Test
-    @DisplayName("shares its step's minutes with the step's other tasks, and no minute is lost by rounding")
+    @DisplayName("has the minutes that its line states, however long the chapter takes to read")
+    void ownMinutes() throws IOException {
+        assertThat(ELECTION.in("task::check-timer[minutes=7]\n\ntask::vote[minutes=12]\n")).map(TaskSlides.Task::minutes)
+            .containsExactly(7, 12);
+    }
+
+    @Test
+    @DisplayName("otherwise shares its step's minutes with the step's other tasks, and no minute is lost by rounding")
     void shares() throws IOException {
         var minutes = (int) LabSteps.of(ROOT, ELECTION.name()).get(1).get("taskMinutes");
         var tasks = ELECTION.in("task::check-timer[weight=6]\n\ntask::vote[]\n");
@@ -69,7 +76,7 @@ class TaskSlidesTest {
     @Test
     @DisplayName("is rejected if its name or an attribute is wrong, and so is an answer that isn't marked as a solution")
     void wrongLines() {
-        for (var line : List.of("task::fits[]", "task::vote[minutes=5]", "task::vote[weight=0]")) {
+        for (var line : List.of("task::fits[]", "task::vote[minutes=0]", "task::vote[hours=1]", "task::vote[weight=0]")) {
             assertThatIllegalArgumentException().isThrownBy(() -> ELECTION.in(line)).withMessageContaining("a task of lab 36");
         }
         Solutions.check("deck", "= A\n\ntask::vote[]\n\n== Ours\n\nanswer::vote[lab=36]\n", List.of(), problems);
