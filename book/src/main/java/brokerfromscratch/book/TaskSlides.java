@@ -26,6 +26,7 @@ record TaskSlides(Path root, String name) {
     /** The slide has a place of its own for the command, so this sentence and the rest of its paragraph are left out. */
     private static final Pattern HOW_TO_TEST = Pattern.compile("(?:(?:Test|Check) your answer with )?`\\./lab check .*");
     private static final Pattern LINK = Pattern.compile("xref:\\S+?\\[(.*?)]|<<[\\w-]+,(.*?)>>");
+    private static final Pattern SENTENCE_GAP = Pattern.compile("(?<=\\.)\\s+(?=[A-Z`])");
     /** What fits across a slide at the size of a stub's code. */
     private static final int COLUMNS = 84;
 
@@ -119,9 +120,23 @@ record TaskSlides(Path root, String name) {
     }
 
     private static String content(TaskBox box, Piece stub) {
-        return box.afterStory().stream()
-            .map(block -> block.startsWith("piece::") ? listing(stub) : withoutLinks(HOW_TO_TEST.matcher(block).replaceAll("")))
-            .collect(Collectors.joining("\n"));
+        var shown = new ArrayList<String>();
+        var previous = "";
+        for (var block : box.afterStory()) {
+            var text = withoutLinks(HOW_TO_TEST.matcher(block).replaceAll(""));
+            if (block.startsWith("piece::")) {
+                shown.add(listing(stub));
+            } else {
+                shown.add(previous.startsWith("piece::") ? helpers(text) : text);
+            }
+            previous = block;
+        }
+        return String.join("\n", shown);
+    }
+
+    /** Turns the paragraph after the stub, which names what an answer can use, into a list of its sentences. */
+    private static String helpers(String paragraph) {
+        return paragraph.isBlank() ? "" : "[.helpers]\n* " + SENTENCE_GAP.matcher(paragraph.strip()).replaceAll("\n* ") + "\n";
     }
 
     /** Leaves out the stub's comments, which repeat the slide, and breaks a long signature before its parameters. */

@@ -57,6 +57,15 @@ class TaskSlidesTest {
     }
 
     @Test
+    @DisplayName("lists what an answer can use below the stub, one sentence per item")
+    void helpers(@TempDir Path work) throws IOException {
+        ELECTION.includedIn("task::vote[]\n", work, problems);
+
+        assertThat(Files.readString(work.resolve("36-own-election-task-vote.adoc")))
+            .containsPattern("----\n\n\\[.helpers]\n\\* .*`Cluster.NOBODY`\\.\n\\* .*`setVote.*\\.\n\n\\[.commands]");
+    }
+
+    @Test
     @DisplayName("has the minutes that its line states, however long the chapter takes to read")
     void ownMinutes() throws IOException {
         assertThat(ELECTION.in("task::check-timer[minutes=7]\n\ntask::vote[minutes=12]\n")).map(TaskSlides.Task::minutes)
