@@ -36,15 +36,16 @@ final class Timetables extends BlockMacroProcessor {
     static List<String> table(Workshop workshop) {
         var lines = new ArrayList<>(List.of("." + workshop.title() + ": `./lab slides " + workshop.name() + "`",
             "[cols=\"2,2,9,2\"]", "|===", "|Time |Minutes |What |Slide", ""));
-        var time = Workshop.START;
         var slide = 1;
-        for (var part : workshop.parts()) {
-            lines.add("|" + time + " |" + part.minutes() + " |" + part.title().replace("|", "\\|") + steps(part) + tasks(part)
-                + " |" + slide);
-            time = time.plusMinutes(part.minutes());
+        for (int i = 0; i < workshop.parts().size(); i++) {
+            var part = workshop.parts().get(i);
+            lines.add("|" + workshop.startOf(i) + " |" + workshop.roundedMinutesOf(i) + " |" + part.title().replace("|", "\\|")
+                + steps(part) + tasks(part) + " |" + slide);
             slide += (slide == 1 ? 2 : 0) + (part.isBreak() ? 1 : part.slides().size());      // 2: the welcome and the plan
         }
-        lines.add("|" + time + " |" + workshop.spare() + " |Spare, until " + time.plusMinutes(workshop.spare()) + " |");
+        var end = workshop.startOf(workshop.parts().size());
+        var spare = workshop.roundedSpare();
+        lines.add("|" + end + " |" + spare + " |Spare, until " + end.plusMinutes(spare) + " |");
         lines.add("|===");
         return lines;
     }

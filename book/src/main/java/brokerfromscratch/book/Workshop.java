@@ -97,6 +97,31 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
         return parts.stream().flatMap(part -> part.slides.stream()).toList();
     }
 
+    /** Returns the time at which a part begins, to the nearest five minutes. The index after the last part gives the end. */
+    LocalTime startOf(int index) {
+        return START.plusMinutes(roundedMinutesBefore(index));
+    }
+
+    /** Returns the minutes between a part's rounded times, or its own if it is so short that both times are the same. */
+    int roundedMinutesOf(int index) {
+        var between = roundedMinutesBefore(index + 1) - roundedMinutesBefore(index);
+        return between == 0 ? parts.get(index).minutes : between;
+    }
+
+    /** Returns the minutes from the rounded end of the last part to the end of the day. */
+    int roundedSpare() {
+        return spare() + minutesBefore(parts.size()) - roundedMinutesBefore(parts.size());
+    }
+
+    /** Rounds the sum and not each part, so that the errors don't add up. */
+    private int roundedMinutesBefore(int index) {
+        return Math.round(minutesBefore(index) / 5f) * 5;
+    }
+
+    private int minutesBefore(int index) {
+        return parts.stream().limit(index).mapToInt(Part::minutes).sum();
+    }
+
     int spare() {
         return minutes - parts.stream().filter(part -> !part.title.equals(LUNCH)).mapToInt(Part::minutes).sum();
     }

@@ -50,26 +50,26 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
     private String plan() {
         var longest = workshop.parts().stream().mapToInt(Part::minutes).max().orElseThrow();
         var html = new Markup().raw("<h2>Today, we <span>explore as a group</span> and you <span>work in pairs</span></h2><ol>");
-        var time = Workshop.START;
-        for (var part : workshop.parts()) {
+        for (int i = 0; i < workshop.parts().size(); i++) {
+            var part = workshop.parts().get(i);
+            var time = workshop.startOf(i);
             html.add("<li class='%s'><time>%s</time><span>%s</span>", part.isBreak() ? "rest" : "part", time, part.title());
             html.add("<span class='bar' style='--longest: %d'><i style='--minutes: %d'></i><i style='--minutes: %d'></i>"
-                + " %d min</span></li>", longest, part.minutes() - part.work(), part.work(), part.minutes());
-            time = time.plusMinutes(part.minutes());
+                + " %d min</span></li>", longest, part.minutes() - part.work(), part.work(), workshop.roundedMinutesOf(i));
         }
         return slide("plan", "class=\"plan\"", Workshop.PLAN_MINUTES, html.raw("</ol>").toString(),
             "Say when the breaks are. If you begin at %s, this plan ends at %s, and you have %d minutes to spare."
-                .formatted(Workshop.START, time, Math.max(0, workshop.spare())));
+                .formatted(Workshop.START, workshop.startOf(workshop.parts().size()), Math.max(0, workshop.roundedSpare())));
     }
 
     private String pause(int index) {
         var part = workshop.parts().get(index);
-        var planned = workshop.parts().stream().limit(index).mapToInt(Part::minutes).sum();
         var html = new Markup().add("<h1>%s</h1><p class='until'>%d minutes<time></time></p><p>Next: %s</p>", part.title(),
             part.minutes(), workshop.parts().get(index + 1).title());
         return slide("break-" + index, "class=\"pause\" " + TitleSlide.DARK, part.minutes(), html.toString(),
-            "By the plan, %d minutes have passed. The day has %d to spare; if you need more, end a step early, "
-                .formatted(planned, Math.max(0, workshop.spare())) + "and let them continue with our code.");
+            "By the plan, it is %s. The day has %d minutes to spare; if you need more, end a step early, "
+                .formatted(workshop.startOf(index), Math.max(0, workshop.roundedSpare()))
+                + "and let them continue with our code.");
     }
 
     private String end() {

@@ -35,6 +35,17 @@ class WorkshopDaysTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"applications", "operations", "scratch", "scratch-2", "scratch-3"})
+    @DisplayName("each part begins at a round time, and ends when the next one begins")
+    void roundTimes(String day) {
+        var workshop = Workshop.read(ROOT, day, new Problems()).orElseThrow();
+        for (int i = 0; i < workshop.parts().size(); i++) {
+            assertThat(workshop.startOf(i).getMinute() % 5).isZero();
+            assertThat(workshop.startOf(i).plusMinutes(workshop.roundedMinutesOf(i))).isEqualTo(workshop.startOf(i + 1));
+        }
+    }
+
     @Test
     @DisplayName("each homework exercise is in the book under the quoted heading, and starts its own cluster")
     void homework() throws IOException {

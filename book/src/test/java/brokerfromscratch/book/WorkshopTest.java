@@ -47,12 +47,12 @@ class WorkshopTest {
         """;
 
     @Test
-    @DisplayName("takes its timetable from the notes of its slides, and from the minutes of the lab")
+    @DisplayName("takes its timetable from the notes of its slides, and from the minutes of the lab, and rounds the times")
     void timetable() throws IOException {
         assertThat(Timetables.table(workshop(SAMPLE))).containsSequence(
-            "|09:00 |33 |Search (lab 02, step 2) |1",
-            "|09:33 |60 |Lunch |5",
-            "|10:33 |12 |Kill |6",
+            "|09:00 |35 |Search (lab 02, step 2) |1",
+            "|09:35 |60 |Lunch |5",
+            "|10:35 |10 |Kill |6",
             "|10:45 |5 |Spare, until 10:50 |");
     }
 
