@@ -23,6 +23,11 @@ parts:
     slides: [36 failure-recent-majority..try-kill]
   - title: Hand in
     slides: [guided hand-in-2]
+cuts:
+  - late: 15
+    skip: [guided word-count-restart, 12 counted-again, 36 try-kill]
+  - late: 30
+    skip: [36 task-recent-majority..wrong-recent-majority, 36 try-kill]
 farewell: Thank you
 lessons:
   - A committed offset outlives its consumer.

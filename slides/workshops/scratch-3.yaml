@@ -24,6 +24,11 @@ parts:
     slides: [guided availability, 13 in-sync, 19 failure, 19 settings..rows, 19 voters, 19 racks]
   - title: And on Kubernetes
     slides: [guided pods, 26 address, guided pod-address, 26 solution-2, 26 operator, guided next]
+cuts:
+  - late: 15
+    skip: [19 rows, 19 voters]
+  - late: 30
+    skip: [19 rows, 19 voters, 19 racks, guided pod-address, 26 solution-2]
 farewell: Thank you
 lessons:
   - Acknowledge only what a majority has.

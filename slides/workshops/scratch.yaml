@@ -24,6 +24,11 @@ parts:
   - break: 5
   - title: Kill the leader
     slides: [guided finale..kafka]
+cuts:
+  - late: 15
+    skip: [33 task-is-enough..wrong-is-enough]
+  - late: 30
+    skip: [33 task-require-next..wrong-require-next, 33 task-is-enough..wrong-is-enough]
 farewell: Thank you
 lessons:
   - A request is a length and some bytes.

@@ -24,7 +24,7 @@ import org.yaml.snakeyaml.error.YAMLException;
  * @param warnings about faults that a change to our slides can cause, and that therefore don't stop an instructor's deck
  */
 record Workshop(String name, String title, String kind, int minutes, List<Part> parts, String farewell, List<String> lessons,
-        List<String> warnings) {
+        List<Cut> cuts, List<String> warnings) {
     static final LocalTime START = LocalTime.of(9, 0);
     static final int WELCOME_MINUTES = 4;
     static final int PLAN_MINUTES = 1;
@@ -46,6 +46,9 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
             return slides.stream().mapToInt(Slide::work).sum();
         }
     }
+
+    /** The slides to skip if the class is so many minutes late. */
+    record Cut(int minutesLate, List<Slide> slides) {}
 
     static List<String> names(Path root) throws IOException {
         try (var files = Files.list(root.resolve("slides/workshops"))) {
@@ -85,7 +88,7 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
         }
         var workshop = new Workshop(name, field(yaml, "title", String.class), field(yaml, "kind", String.class),
             field(yaml, "minutes", Integer.class), framed(parts), field(yaml, "farewell", String.class), strings(yaml, "lessons"),
-            warnings);
+            cuts(yaml, finder, warnings), warnings);
         if (workshop.spare() * 10 < workshop.minutes) {
             warnings.add("the parts take %d of %d minutes, but a tenth should be spare"
                 .formatted(workshop.minutes - workshop.spare(), workshop.minutes));
@@ -157,6 +160,20 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
         }
         var minutes = slides.stream().mapToInt(slide -> slide.minutes() + slide.work()).sum();
         return new Part(field(yaml, "title", String.class), minutes, slides);
+    }
+
+    private static List<Cut> cuts(Object yaml, SlideFinder finder, List<String> warnings) throws IOException {
+        var cuts = new ArrayList<Cut>();
+        if (yaml instanceof Map<?, ?> map && map.containsKey("cuts")) {
+            for (Object entry : field(yaml, "cuts", List.class)) {
+                var slides = new ArrayList<Slide>();
+                for (var range : strings(entry, "skip")) {
+                    slides.addAll(finder.find(range, warnings));
+                }
+                cuts.add(new Cut(field(entry, "late", Integer.class), slides));
+            }
+        }
+        return cuts;
     }
 
     private static List<String> strings(Object yaml, String key) {

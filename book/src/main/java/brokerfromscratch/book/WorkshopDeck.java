@@ -59,7 +59,8 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
         }
         return slide("plan", "class=\"plan\"", Workshop.PLAN_MINUTES, html.raw("</ol>").toString(),
             "Say when the breaks are. If you begin at %s, this plan ends at %s, and you have %d minutes to spare."
-                .formatted(Workshop.START, workshop.startOf(workshop.parts().size()), Math.max(0, workshop.roundedSpare())));
+                .formatted(Workshop.START, workshop.startOf(workshop.parts().size()), Math.max(0, workshop.roundedSpare()))
+                + new CutNotes(workshop).from(0));
     }
 
     private String pause(int index) {
@@ -69,7 +70,7 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
         return slide("break-" + index, "class=\"pause\" " + TitleSlide.DARK, part.minutes(), html.toString(),
             "By the plan, it is %s. The day has %d minutes to spare; if you need more, end a step early, "
                 .formatted(workshop.startOf(index), Math.max(0, workshop.roundedSpare()))
-                + "and let them continue with our code.");
+                + "and let them continue with our code." + new CutNotes(workshop).from(index));
     }
 
     private String end() {

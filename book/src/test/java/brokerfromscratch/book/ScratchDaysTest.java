@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The three days from scratch")
 class ScratchDaysTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
-    private static final List<Slide> SLIDES = Stream.of("scratch", "scratch-2", "scratch-3")
-        .flatMap(name -> Workshop.read(ROOT, name, new Problems()).orElseThrow().slides().stream()).toList();
+    private static final List<Workshop> DAYS = Stream.of("scratch", "scratch-2", "scratch-3")
+        .map(name -> Workshop.read(ROOT, name, new Problems()).orElseThrow()).toList();
+    private static final List<Slide> SLIDES = DAYS.stream().flatMap(day -> day.slides().stream()).toList();
     private static final String TEXT = SLIDES.stream().map(Slide::source).collect(Collectors.joining());
 
     static List<Slide> slides() {
@@ -75,6 +76,16 @@ class ScratchDaysTest {
     void minutes() {
         assertThat(SLIDES).filteredOn(slide -> slide.source().contains("[.now]")).isNotEmpty()
             .allSatisfy(slide -> assertThat(slide.source()).contains("[.now]\n*" + slide.work() + " minutes*"));
+    }
+
+    @Test
+    @DisplayName("each have cuts that make up for 15 and for 30 minutes")
+    void cuts() {
+        for (var day : DAYS) {
+            assertThat(day.cuts()).map(Workshop.Cut::minutesLate).containsExactly(15, 30);
+            assertThat(day.cuts()).allSatisfy(cut -> assertThat(day.slides().stream().filter(cut.slides()::contains)
+                .mapToInt(slide -> slide.minutes() + slide.work()).sum()).isGreaterThanOrEqualTo(cut.minutesLate()));
+        }
     }
 
     @Test

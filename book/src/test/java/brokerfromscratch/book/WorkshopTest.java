@@ -57,6 +57,17 @@ class WorkshopTest {
     }
 
     @Test
+    @DisplayName("tells a late class which of the remaining slides to skip, and how much that saves")
+    void cuts() throws IOException {
+        var notes = new CutNotes(workshop(SAMPLE + "cuts: [{late: 15, skip: [02 title]}, {late: 30, skip: [02 title..moment]}]"));
+
+        assertThat(notes.from(0)).containsSubsequence("15 minutes late", "slide 3 in \"Search\". That saves 2 minutes",
+            "30 minutes late", "slides 3, 4 in \"Search\", and slide 6 in \"Kill\". That saves 37 minutes");
+        assertThat(notes.from(1)).contains("Skip slide 6 in \"Kill\". That saves 9 minutes").doesNotContain("15 minutes late");
+        assertThat(new CutNotes(workshop(SAMPLE)).from(0)).isEmpty();
+    }
+
+    @Test
     @DisplayName("is the same if a Windows editor has saved it")
     void windows() throws IOException {
         assertThat(workshop("\uFEFF" + SAMPLE.replace("\n", "\r\n"))).isEqualTo(workshop(SAMPLE));
@@ -88,6 +99,7 @@ class WorkshopTest {
         assertRejected("02 moment", "02 kill", "that deck has title, step-2, moment");
         assertRejected("02 moment", "02 moment..title", "there is no `02 moment..title`");
         assertRejected("02 moment", "77 moment", "must name a deck and a slide");
+        assertRejected("farewell:", "cuts: [{late: 15}]\nfarewell:", "`skip:` is missing");
         assertRejected("lunch: 60", "lunch: long", "`lunch:` is missing, or is no Integer");
     }
 
