@@ -6,6 +6,7 @@ import static brokerfromscratch.lab.tasks.TaskResult.State.NOT_FOUND;
 import static brokerfromscratch.lab.tasks.TaskResult.State.NOT_TESTED;
 import static brokerfromscratch.lab.tasks.TaskResult.State.OPEN;
 import static brokerfromscratch.lab.tasks.TaskResult.State.SOLVED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Terminal;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Marks from the tasks")
 class TaskMarksTest {
-    private static final List<String> LABS = List.of("31-a", "32-a");
+    private static final List<String> LABS = List.of("31-a", "32-a", "33-a");
     private static final boolean BY_TASKS = true;
     private static final boolean BY_CHECKS = false;
 
@@ -155,6 +156,27 @@ class TaskMarksTest {
         assertThat(printed.toString()).contains("D, 31-a: from 1 of 2 to 2 of 2", "C, 31-a: from missing to 0 of 2")
             .doesNotContain("B, 31-a");
         assertThat(out.resolve("feedback/feedback-D.html")).content().contains("2 of 2 tasks solved");
+    }
+
+    @Test
+    @DisplayName("don't call a new partner's earlier answers homework, even after the pair has split up")
+    void newPartner() throws IOException {
+        run(BY_TASKS, sent("A", "day 1", SOLVED, OPEN));
+        run(BY_TASKS, sent("A & B", "day 2", SOLVED, OPEN, OPEN, OPEN));
+        run(BY_TASKS, sent("B", "day 3", SOLVED, OPEN, OPEN, OPEN, OPEN, OPEN));
+
+        assertThat(printed.toString(UTF_8)).contains("B, 31-a: no points for Task.t0, which A had already handed in")
+            .doesNotContain("homework", "grade for");
+    }
+
+    @Test
+    @DisplayName("still name a new pair's real homework, and warn that crediting it also credits the partner's answers")
+    void newPartnerWithHomework() throws IOException {
+        run(BY_TASKS, sent("A", "day 1", SOLVED, OPEN), sent("B", "day 1", FAILING, OPEN));
+        run(BY_TASKS, sent("A & B", "day 2", SOLVED, SOLVED, OPEN, OPEN));
+
+        assertThat(printed.toString(UTF_8)).containsSubsequence("A, 31-a: has since solved Task.t1",
+            "B, 31-a: has since solved Task.t1", "B, 31-a: no points for Task.t0", "grade for 31-a", "before you import them: B");
     }
 
     @Test
