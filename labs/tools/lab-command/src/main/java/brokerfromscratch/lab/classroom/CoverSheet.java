@@ -51,7 +51,7 @@ record CoverSheet(int schema, String name, String lab, int edition, String versi
             tasksGiven.fieldNames().forEachRemaining(id -> Stream.of(Given.values())
                 .filter(value -> value.name().equals(tasksGiven.get(id).asText())).forEach(value -> record.put(id, value)));
             if (!tasksGiven.isObject() || record.size() < tasksGiven.size()) {
-                notes.add("The task record in " + FILE + " is damaged, so our exact code may count as filled in.");
+                notes.add("The list of tasks in " + FILE + " is damaged, so our exact code may count as filled in.");
             }
         }
         return record;
