@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The three days from scratch")
 class ScratchDaysTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
-    private static final List<Slide> SLIDES = Stream.of("scratch", "scratch-2", "scratch-3")
-        .flatMap(name -> Workshop.read(ROOT, name, new Problems()).orElseThrow().slides().stream()).toList();
+    private static final List<Workshop> DAYS = Stream.of("scratch", "scratch-2", "scratch-3")
+        .map(name -> Workshop.read(ROOT, name, new Problems()).orElseThrow()).toList();
+    private static final List<Slide> SLIDES = DAYS.stream().flatMap(day -> day.slides().stream()).toList();
     private static final String TEXT = SLIDES.stream().map(Slide::source).collect(Collectors.joining());
 
     static List<Slide> slides() {
@@ -36,6 +37,16 @@ class ScratchDaysTest {
             "`./lab start --stub " + task.task().method() + "`"));
         assertThat(SLIDES).filteredOn(slide -> slide.id().equals("moment")).map(slide -> slide.deck().number())
             .containsExactly("31", "32", "33", "34", "35", "36", "37", "38");
+    }
+
+    @Test
+    @DisplayName("begin with the first task's command and with watch, and the room writes no code before that task")
+    void beginning() {
+        var before = SLIDES.stream().takeWhile(slide -> !slide.id().startsWith("task-")).toList();
+
+        assertThat(TEXT.substring(TEXT.indexOf("`./lab "))).startsWith("`./lab start self`");
+        assertThat(before).filteredOn(slide -> slide.work() > 0).map(Slide::source).singleElement().asString()
+            .containsSubsequence("#setup", "`./lab watch`", "[.notes]");
     }
 
     @Test
@@ -68,6 +79,16 @@ class ScratchDaysTest {
     }
 
     @Test
+    @DisplayName("each have cuts that make up for 15 and for 30 minutes")
+    void cuts() {
+        for (var day : DAYS) {
+            assertThat(day.cuts()).map(Workshop.Cut::minutesLate).containsExactly(15, 30);
+            assertThat(day.cuts()).allSatisfy(cut -> assertThat(day.slides().stream().filter(cut.slides()::contains)
+                .mapToInt(slide -> slide.minutes() + slide.work()).sum()).isGreaterThanOrEqualTo(cut.minutesLate()));
+        }
+    }
+
+    @Test
     @DisplayName("quote only titles that the chapters have")
     void titles() throws IOException {
         var chapters = new StringBuilder();
@@ -75,7 +96,7 @@ class ScratchDaysTest {
             chapters.append(LabSteps.chapter(ROOT, deck.name()));
         }
 
-        assertThat(Pattern.compile("(?:challenge|guided way for) \"(.+?)\"").matcher(TEXT).results()).isNotEmpty()
+        assertThat(Pattern.compile("challenge \"(.+?)\"").matcher(TEXT).results()).isNotEmpty()
             .allSatisfy(title -> assertThat(chapters).containsPattern("(?m)^\\..*" + Pattern.quote(title.group(1)) + "$"));
     }
 }

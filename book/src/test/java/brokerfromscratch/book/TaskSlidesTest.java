@@ -57,7 +57,23 @@ class TaskSlidesTest {
     }
 
     @Test
-    @DisplayName("shares its step's minutes with the step's other tasks, and no minute is lost by rounding")
+    @DisplayName("lists what an answer can use below the stub, one sentence per item")
+    void helpers(@TempDir Path work) throws IOException {
+        ELECTION.includedIn("task::vote[]\n", work, problems);
+
+        assertThat(Files.readString(work.resolve("36-own-election-task-vote.adoc")))
+            .containsPattern("----\n\n\\[.helpers]\n\\* .*`Cluster.NOBODY`\\.\n\\* .*`setVote.*\\.\n\n\\[.commands]");
+    }
+
+    @Test
+    @DisplayName("has the minutes that its line states, however long the chapter takes to read")
+    void ownMinutes() throws IOException {
+        assertThat(ELECTION.in("task::check-timer[minutes=7]\n\ntask::vote[minutes=12]\n")).map(TaskSlides.Task::minutes)
+            .containsExactly(7, 12);
+    }
+
+    @Test
+    @DisplayName("otherwise shares its step's minutes with the step's other tasks, and no minute is lost by rounding")
     void shares() throws IOException {
         var minutes = (int) LabSteps.of(ROOT, ELECTION.name()).get(1).get("taskMinutes");
         var tasks = ELECTION.in("task::check-timer[weight=6]\n\ntask::vote[]\n");
@@ -69,7 +85,7 @@ class TaskSlidesTest {
     @Test
     @DisplayName("is rejected if its name or an attribute is wrong, and so is an answer that isn't marked as a solution")
     void wrongLines() {
-        for (var line : List.of("task::fits[]", "task::vote[minutes=5]", "task::vote[weight=0]")) {
+        for (var line : List.of("task::fits[]", "task::vote[minutes=0]", "task::vote[hours=1]", "task::vote[weight=0]")) {
             assertThatIllegalArgumentException().isThrownBy(() -> ELECTION.in(line)).withMessageContaining("a task of lab 36");
         }
         Solutions.check("deck", "= A\n\ntask::vote[]\n\n== Ours\n\nanswer::vote[lab=36]\n", List.of(), problems);
@@ -92,7 +108,7 @@ class TaskSlidesTest {
     }
 
     @Test
-    @DisplayName("that is its lab's last one is followed by the lab's check, after a start if later steps still bring code")
+    @DisplayName("that is its lab's last one is followed by the lab's check, with the commands that each pair needs first")
     void lastTask(@TempDir Path work) throws IOException {
         for (var deck : Deck.all(ROOT).stream().filter(Deck::isOfSmallBroker).toList()) {
             var slides = new TaskSlides(ROOT, deck.name());
@@ -105,8 +121,9 @@ class TaskSlidesTest {
 
             assertThat(deck.slides()).filteredOn(slide -> slide.id().equals("moment"))
                 .map(slide -> slide.source().substring(0, slide.source().indexOf("[.notes]"))).singleElement().asString()
-                .contains("[.command]\n" + (isInLastStep ? "" : start + "` and then ") + "`./lab check", catchUp)
-                .doesNotContain("--ours");
+                .contains("[.command]\n" + (isInLastStep ? "" : start + "` and then ") + "`./lab check")
+                .containsSubsequence("Behind?", catchUp, start + " --tasks --ours`")
+                .matches(text -> text.contains("later lab?* Skip this check") != deck.number().equals("38"));
         }
     }
 
