@@ -1,3 +1,5 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -246,7 +248,7 @@ final class Load implements AutoCloseable {
                 if (i == 250) {
                     cluster.kill(leader);
                 }
-                sent.add(producer.send(new ProducerRecord<>(topic, ("" + i).getBytes()), (metadata, error) -> {
+                sent.add(producer.send(new ProducerRecord<>(topic, ("" + i).getBytes(UTF_8)), (metadata, error) -> {
                     var now = System.nanoTime();
                     longestNanos.accumulateAndGet(now - lastAckNanos.getAndSet(now), Math::max);
                 }));
@@ -268,7 +270,7 @@ final class Load implements AutoCloseable {
             var end = consumer.endOffsets(List.of(partition)).get(partition);
             consumer.seek(partition, 1);
             for (int polls = 0; polls < 30 && consumer.position(partition) < end; polls++) {
-                consumer.poll(Duration.ofSeconds(1)).forEach(record -> found.add(new String(record.value())));
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> found.add(new String(record.value(), UTF_8)));
             }
         }
         if (!found.equals(IntStream.range(0, count).mapToObj(Integer::toString).toList())) {
@@ -414,7 +416,7 @@ final class Load implements AutoCloseable {
                 text.append('"').append(words[random.nextInt(words.length)]).append("\":\"").append(random.nextBoolean()
                         ? words[random.nextInt(words.length)] : Long.toHexString(random.nextLong() >>> 16)).append("\",");
             }
-            return text.substring(0, bytes).getBytes();
+            return text.substring(0, bytes).getBytes(UTF_8);
         }).toList();
     }
 }

@@ -10,6 +10,17 @@
     <!-- the rows of a table -->
     <property name="ignorePattern" value=" \| .* \| "/>
   </module>
+  <module name="RegexpMultiline">
+    <!-- Calls of the JDK and of AssertJ that use the default charset. A literal in ASCII may do without one. -->
+    <property name="format" value="(?x)
+      \.getBytes\(\) (?&lt;! &quot; [\p{Print}&amp;&amp;[^\\]]{0,80} &quot; \.getBytes\(\) )
+      | new\s String\( [\w.()]* readAllBytes\(\w*\) \)
+      | new\s (InputStreamReader|OutputStreamWriter|FileReader|FileWriter)\( [\w.]+ (\(\))? \)
+      | new\s PrintStream\( \w+ (,\strue)? \)
+      | \) \s* \.content\(\) \s* \.
+      | \.hasContent\( (?&lt;! UTF_8\) \s{0,24} \.hasContent\( )"/>
+    <property name="message" value="Name the charset, because the default differs between machines."/>
+  </module>
   <module name="SuppressionSingleFilter">
     <!-- only tests must not sleep -->
     <property name="id" value="sleep"/>

@@ -1,5 +1,6 @@
 package minibroker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -33,7 +34,7 @@ class BrokerMainTest {
             input.write('\n');
             input.flush();
             assertThat(broker.waitFor()).isZero();
-            assertThat(log).content().contains("stopped;");
+            assertThat(log).content(UTF_8).contains("stopped;");
             assertThat(Files.readAllLines(log)).filteredOn(line -> line.contains(" minibroker."))
                 .isNotEmpty().allMatch(line -> line.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}\\S+ .*"));
         } finally {
@@ -53,7 +54,7 @@ class BrokerMainTest {
             input.write('\n');
             input.flush();
             assertThat(broker.waitFor()).isOne();
-            assertThat(log).content().contains("could not stop cleanly").doesNotContain("cannot start");
+            assertThat(log).content(UTF_8).contains("could not stop cleanly").doesNotContain("cannot start");
         } finally {
             broker.destroyForcibly();
         }

@@ -1,6 +1,7 @@
 package minibroker;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -129,7 +130,7 @@ class RepairTest {
         assertThat(resend(second, first, "--undecided", choice)).isZero();
 
         assertThat(values()).isEqualTo(expected);
-        assertThat(output.toString()).contains("1 record(s) belong to transactions", "skipped 1 aborted");
+        assertThat(output.toString(UTF_8)).contains("1 record(s) belong to transactions", "skipped 1 aborted");
     }
 
     @Test
@@ -141,7 +142,7 @@ class RepairTest {
         assertThat(resend(file, "--undecided", "skip")).isZero();
 
         assertThat(values()).isEqualTo("committed");
-        assertThat(output.toString()).contains("1 undecided record(s) and 78 damaged byte(s)");
+        assertThat(output.toString(UTF_8)).contains("1 undecided record(s) and 78 damaged byte(s)");
     }
 
     @ParameterizedTest
@@ -154,7 +155,7 @@ class RepairTest {
 
         assertThat(resend(tooLarge, arguments.split(" "))).isEqualTo(exitCode);
 
-        assertThat(output.toString()).contains(message);
+        assertThat(output.toString(UTF_8)).contains(message);
     }
 
     @ParameterizedTest
@@ -166,7 +167,7 @@ class RepairTest {
         limitBatches(3_000);
 
         assertThat(resend(file)).isOne();
-        assertThat(output.toString()).contains("83 of 100 record(s) were not acknowledged", "--offsets 17-99");
+        assertThat(output.toString(UTF_8)).contains("83 of 100 record(s) were not acknowledged", "--offsets 17-99");
         limitBatches(100_000);
         assertThat(resend(file, "--offsets", "17-99")).isZero();
 
@@ -184,7 +185,7 @@ class RepairTest {
     private int resend(String file, String... more) {
         var arguments = new ArrayList<>(List.of(file, "--bootstrap-server", address()));
         arguments.addAll(List.of(more));
-        return Resend.run(arguments, new PrintStream(output), new PrintStream(output));
+        return Resend.run(arguments, new PrintStream(output, true, UTF_8), new PrintStream(output, true, UTF_8));
     }
 
     private static ByteBuffer plain(String value) {

@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,7 +24,7 @@ class DecksTest {
         var deck = new StepSlides(ROOT, "18-raft-log").includedIn("= A\n\nstep::1[]\n\nstep::3[]\n", work, problems);
 
         assertThat(deck).hasLineCount(5).contains("18-raft-log-step-1.adoc[]");
-        assertThat(work.resolve("18-raft-log-step-1.adoc")).content()
+        assertThat(work.resolve("18-raft-log-step-1.adoc")).content(UTF_8)
             .containsSubsequence("== Step 1: ", " minutes*", "`LeaderState.java`", "must\n\n. ", "./lab hint 18 1", "[.notes]");
         assertThat(problems.all()).singleElement().asString().endsWith("add the line `step::2[]`");
     }
@@ -33,8 +34,9 @@ class DecksTest {
     void parts(@TempDir Path work) throws IOException {
         new StepSlides(ROOT, "02-segments").includedIn("= A\n\nstep::1[minutes=8]\n\nstep::1[minutes=2]\n", work, problems);
 
-        assertThat(work.resolve("02-segments-step-1a.adoc")).content().contains("*8 minutes*", "visit every batch");
-        assertThat(work.resolve("02-segments-step-1b.adoc")).content().contains("[start=2]").doesNotContain("visit every batch");
+        assertThat(work.resolve("02-segments-step-1a.adoc")).content(UTF_8).contains("*8 minutes*", "visit every batch");
+        assertThat(work.resolve("02-segments-step-1b.adoc")).content(UTF_8).contains("[start=2]")
+            .doesNotContain("visit every batch");
         assertThat(problems.all()).first().asString().endsWith("the parts of step 1 must take 30 minutes together");
     }
 
@@ -49,11 +51,11 @@ class DecksTest {
                 var marks = Pattern.compile("lesson::step(\\d+)").matcher(Files.readString(source)).results()
                     .map(mark -> mark.group(1)).toList();
                 shown.stream().filter(step -> marks.contains(step.number().toString())).forEach(step ->
-                    assertThat(work.resolve(deck.name() + "-" + step.id() + ".adoc")).content()
+                    assertThat(work.resolve(deck.name() + "-" + step.id() + ".adoc")).content(UTF_8)
                         .contains("`" + source.getFileName() + "`"));
             }
         }
-        assertThat(work.resolve("02-segments-step-2.adoc")).content().contains("SparseIndex.java", "BatchLookup.java");
+        assertThat(work.resolve("02-segments-step-2.adoc")).content(UTF_8).contains("SparseIndex.java", "BatchLookup.java");
         assertThat(problems.all()).isEmpty();
     }
 
@@ -63,7 +65,7 @@ class DecksTest {
         var slide = "include::{root}/book/chapters/02-segments.adoc[tag=predict]\n\n[.notes]\n--\n3 minutes.\n";
 
         assertThat(AnswerNotes.includedIn(slide + "--\n", ROOT, work)).startsWith(slide + "include::").hasLineCount(6);
-        assertThat(work.resolve("answers-02-segments.adoc")).content().contains("The last 13 bytes").endsWith("\n--\n");
+        assertThat(work.resolve("answers-02-segments.adoc")).content(UTF_8).contains("The last 13 bytes").endsWith("\n--\n");
     }
 
     @Test

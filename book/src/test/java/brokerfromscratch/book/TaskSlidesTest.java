@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -34,7 +35,7 @@ class TaskSlidesTest {
         var deck = ELECTION.includedIn("= A\n\ntask::recent-majority[omit=1+2]\n", work, problems);
 
         assertThat(deck).hasLineCount(3).contains("include::");
-        assertThat(work.resolve("36-own-election-task-recent-majority.adoc")).content().doesNotContain(box.blocks().get(0))
+        assertThat(work.resolve("36-own-election-task-recent-majority.adoc")).content(UTF_8).doesNotContain(box.blocks().get(0))
             .containsSubsequence("*" + minutes + " minutes*", "`./lab start hasMajority`", box.blocks().get(1),
                 "boolean hasMajority() {", "Your turn: hasMajority", "`./lab check 36 3 --rules`", "[.notes]", box.hint());
         assertThat(problems.all()).singleElement().asString().contains("for each of [check-timer, vote, recent-majority]");
@@ -50,7 +51,7 @@ class TaskSlidesTest {
                 var lists = box.blocks().stream().filter(block -> block.startsWith("* ")).toList();
 
                 assertThat(lists).as(box.name()).hasSize(1);
-                assertThat(work.resolve(deck.name() + "-task-" + box.name() + ".adoc")).content().contains(lists)
+                assertThat(work.resolve(deck.name() + "-task-" + box.name() + ".adoc")).content(UTF_8).contains(lists)
                     .doesNotContain(box.blocks().get(0), "--ours");
             }
         }

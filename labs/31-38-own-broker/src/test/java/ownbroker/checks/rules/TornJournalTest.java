@@ -1,5 +1,7 @@
 package ownbroker.checks.rules;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -97,7 +99,7 @@ class TornJournalTest extends Scenario {
         Files.deleteIfExists(data.resolve("journal"));
         var journal = open();
         entries.forEach(entry ->
-            journal.call("append", Yours.create("Entry", entry.charAt(0) - '0', entry.substring(2).getBytes())));
+            journal.call("append", Yours.create("Entry", entry.charAt(0) - '0', entry.substring(2).getBytes(UTF_8))));
         close(journal);
         return Files.readAllBytes(data.resolve("journal"));
     }
@@ -109,7 +111,7 @@ class TornJournalTest extends Scenario {
         var found = new ArrayList<String>();
         for (int index = 0; index < (int) journal.call("size"); index++) {
             var entry = journal.get("read", index);
-            found.add(entry.call("term") + " " + new String((byte[]) entry.call("request")).replace('\0', '?'));
+            found.add(entry.call("term") + " " + new String((byte[]) entry.call("request"), UTF_8).replace('\0', '?'));
         }
         close(journal);
         expect("the entries", expected, found, why);

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -126,7 +127,7 @@ class BuildTest {
             "-cp", System.getProperty("java.class.path"), Build.class.getName(), "list").redirectErrorStream(true);
         builder.environment().merge("PATH", folder + File.pathSeparator, (path, first) -> first + path);
         var process = builder.start();
-        var said = new String(process.getInputStream().readAllBytes()).replace("\r\n", "\n");
+        var said = new String(process.getInputStream().readAllBytes(), UTF_8).replace("\r\n", "\n");
         assertThat(process.waitFor()).as(said).isEqualTo(1);
         return said;
     }

@@ -1,5 +1,10 @@
 package minibroker.runtime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,10 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @DisplayName("A real data directory")
 class DirectoryStorageTest extends StorageContract {
@@ -82,6 +83,6 @@ class DirectoryStorageTest extends StorageContract {
         assertThatIOException().isThrownBy(() -> storage.delete("log"));
         file.release();
         assertThat(storage.list("")).containsExactly("log");
-        assertThat(directory.resolve("data/log")).hasContent("abc");
+        assertThat(directory.resolve("data/log")).usingCharset(UTF_8).hasContent("abc");
     }
 }

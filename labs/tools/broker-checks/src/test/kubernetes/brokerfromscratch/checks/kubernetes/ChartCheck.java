@@ -1,5 +1,6 @@
 package brokerfromscratch.checks.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -54,6 +55,7 @@ class ChartCheck {
         assertThat(Tool.ROOT.resolve(MANIFESTS))
                 .as("render it again: helm template mini-broker " + Chart.PATH + " --skip-tests --kube-version 1.34 > "
                         + MANIFESTS)
+                .usingCharset(UTF_8)
                 .hasContent(helm.call("template", "mini-broker", Chart.PATH, "--skip-tests", "--kube-version", "1.34"));
     }
 

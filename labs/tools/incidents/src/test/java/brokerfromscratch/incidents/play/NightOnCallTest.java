@@ -1,5 +1,6 @@
 package brokerfromscratch.incidents.play;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.incidents.cases.Catalogue;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A night on call")
 class NightOnCallTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    private final Terminal terminal = Terminal.into(new PrintStream(printed, true));
+    private final Terminal terminal = Terminal.into(new PrintStream(printed, true, UTF_8));
     @TempDir
     private Path root;
     private LearnerContext context;
@@ -85,7 +86,8 @@ class NightOnCallTest {
         repairNext(night);
 
         assertThat(night.route().isFinalePassed(context.progress())).isTrue();
-        assertThat(printed.toString().replaceAll("\\s+", " ")).containsSubsequence("labs 15, 17, 26, 27 and 28 did not take part",
+        assertThat(printed.toString(UTF_8).replaceAll("\\s+", " "))
+            .containsSubsequence("labs 15, 17, 26, 27 and 28 did not take part",
             "the end of the operations route", "the other incidents");
     }
 

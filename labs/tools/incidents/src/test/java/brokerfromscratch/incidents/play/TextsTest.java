@@ -1,5 +1,6 @@
 package brokerfromscratch.incidents.play;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.incidents.cases.Catalogue;
@@ -48,8 +49,8 @@ class TextsTest {
     void surpriseReport() {
         assertThat(all.stream().map(texts -> {
             var printed = new ByteArrayOutputStream();
-            new StoryPrinter(texts, Names.of(1), "folder", true).report(Terminal.into(new PrintStream(printed)));
-            return printed.toString();
+            new StoryPrinter(texts, Names.of(1), "folder", true).report(Terminal.into(new PrintStream(printed, true, UTF_8)));
+            return printed.toString(UTF_8);
         }).distinct()).singleElement().asString().contains("seed 1");
     }
 

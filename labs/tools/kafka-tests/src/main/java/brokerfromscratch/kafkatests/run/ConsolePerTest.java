@@ -3,6 +3,7 @@ package brokerfromscratch.kafkatests.run;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.instrument.ClassFileTransformer;
+import java.nio.charset.Charset;
 import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.Objects;
@@ -76,7 +77,7 @@ public final class ConsolePerTest {
             public void write(byte[] bytes, int from, int length) {
                 target.get().write(bytes, from, length);
             }
-        });
+        }, false, Charset.defaultCharset());        // Kafka's tests decode what they capture with the default
     }
 
     public static void setOut(PrintStream stream) {

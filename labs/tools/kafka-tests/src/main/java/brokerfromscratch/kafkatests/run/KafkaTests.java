@@ -1,5 +1,7 @@
 package brokerfromscratch.kafkatests.run;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
 import brokerfromscratch.kafkatests.cluster.Attempt;
 import java.io.IOException;
@@ -30,7 +32,7 @@ public final class KafkaTests {
             throw new IllegalArgumentException("-Dbroker must be ours or apache, not " + broker);
         }
         isOnApache = broker.equals("apache");
-        report = new Report(System.out, new PrintStream("failures.log"), isOnApache);
+        report = new Report(System.out, new PrintStream("failures.log", UTF_8), isOnApache);
     }
 
     /** Halts the JVM, because failed tests leave threads behind. */
@@ -66,7 +68,7 @@ public final class KafkaTests {
         }
         Utils.delete(TEMPORARY.toFile());
         Files.createDirectories(TEMPORARY);
-        ConsolePerTest.install(new PrintStream("output.log"));
+        ConsolePerTest.install(new PrintStream("output.log", UTF_8));
         DroppedSteps.install();
         Exit.setHaltProcedure((status, message) -> {                // Kafka's nodes halt if a test deletes their folders
             throw new AssertionError("halt " + status + ": " + message);

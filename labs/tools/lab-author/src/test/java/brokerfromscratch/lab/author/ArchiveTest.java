@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.author;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -42,8 +43,8 @@ class ArchiveTest {
         copy.addSources();
         copy.addStarters();
 
-        assertThat(copy.to().root().resolve(answer)).content().contains("todo(");
-        assertThat(maker.path(answer)).hasContent("my answer");
+        assertThat(copy.to().root().resolve(answer)).content(UTF_8).contains("todo(");
+        assertThat(maker.path(answer)).usingCharset(UTF_8).hasContent("my answer");
     }
 
     @Test
@@ -54,7 +55,7 @@ class ArchiveTest {
 
         copy.addSources();
 
-        assertThat(copy.to().root().resolve(name)).hasContent("1: []");
+        assertThat(copy.to().root().resolve(name)).usingCharset(UTF_8).hasContent("1: []");
     }
 
     @ParameterizedTest
@@ -80,7 +81,7 @@ class ArchiveTest {
 
         assertThat(copy.addSources()).containsExactly("labs/exam.txt");
         assertThat(copy.to().root().resolve("labs/exam.txt")).doesNotExist();
-        assertThat(copy.to().root().resolve("book/chapters/02-segments.adoc")).hasContent("for my class");
+        assertThat(copy.to().root().resolve("book/chapters/02-segments.adoc")).usingCharset(UTF_8).hasContent("for my class");
     }
 
     @Test
@@ -107,7 +108,7 @@ class ArchiveTest {
         Files.writeString(zip, "older");
 
         assertThatIOException().isThrownBy(() -> CourseZip.write(maker.path("missing"), zip));
-        assertThat(zip).hasContent("older");
+        assertThat(zip).usingCharset(UTF_8).hasContent("older");
         assertThat(zip.getParent()).isDirectoryNotContaining("glob:**.part");
     }
 }

@@ -1,9 +1,10 @@
 package brokerfromscratch.lab.author;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Problem;
@@ -50,7 +51,7 @@ class RunProofsTest {
     void starter() {
         var proofs = proofs(job -> {
             assertThat(tally(job)).contains("throw todo(\"Lab 02, step 1: one more\")");
-            assertThat(job.signatures()).content().contains("public int count()");
+            assertThat(job.signatures()).content(UTF_8).contains("public int count()");
             return report(job, Status.TODO);
         });
         assertThat(proofs.starterScoresNothing(When.ALWAYS).holds()).isTrue();

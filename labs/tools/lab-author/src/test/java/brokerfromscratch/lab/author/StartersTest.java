@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.author;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -39,8 +40,8 @@ class StartersTest {
     @DisplayName("are written where the learner edits them, with their signatures; a second time nothing changes")
     void write() throws IOException {
         assertThat(generate().write()).containsExactly("wrote    " + README, "wrote    " + SIGNATURES, "wrote    " + STARTER);
-        assertThat(repository.path(STARTER)).content().contains("throw todo(\"Lab 02, step 1: one more\");");
-        assertThat(repository.path(SIGNATURES)).content().endsWith("public int count()\tTally.java:20\n");
+        assertThat(repository.path(STARTER)).content(UTF_8).contains("throw todo(\"Lab 02, step 1: one more\");");
+        assertThat(repository.path(SIGNATURES)).content(UTF_8).endsWith("public int count()\tTally.java:20\n");
         assertThat(generate().write()).isEmpty();
     }
 
@@ -104,7 +105,7 @@ class StartersTest {
     void readme() throws IOException {
         generate().write();
 
-        assertThat(repository.path(README)).content()
+        assertThat(repository.path(README)).content(UTF_8)
             .startsWith("// Generated from book/chapters/02-segments.adoc")
             .contains("= Lab 02: Segments\n\nTo count.\n", "[#step-1]\n== Step 1: Count up\n",
                 "See xref:../../book/glossary.adoc#count[the glossary], <<step-2>>"

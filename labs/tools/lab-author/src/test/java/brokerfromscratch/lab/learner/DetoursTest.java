@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
@@ -100,7 +101,7 @@ class DetoursTest {
 
         Folders.delete(computer.root().resolve(".lab"));
         assertThat(computer.lab("start --ours")).contains("your answers: 1");
-        assertThat(computer.sources().resolve(ProjectRecord.PATH)).content().contains("33-commit-entry: stub, green");
+        assertThat(computer.sources().resolve(ProjectRecord.PATH)).content(UTF_8).contains("33-commit-entry: stub, green");
     }
 
     @Test

@@ -80,7 +80,7 @@ final class PageServer implements AutoCloseable {
                 respond(exchange, 200, asked.endsWith("/") ? "html" : asked.substring(asked.lastIndexOf('.') + 1),
                     Files.readAllBytes(file));
             } else {
-                respond(exchange, 404, "txt", ("There is no page " + asked).getBytes());
+                respond(exchange, 404, "txt", ("There is no page " + asked).getBytes(StandardCharsets.UTF_8));
             }
         }
     }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
@@ -21,7 +22,7 @@ class ProjectCompilationTest {
         Folders.write(root.resolve("src/main/resources/texts/banner.txt"), "hello");
 
         assertThat(compile("class Mine {}")).isEmpty();
-        assertThat(root.resolve("classes/texts/banner.txt")).hasContent("hello");
+        assertThat(root.resolve("classes/texts/banner.txt")).usingCharset(UTF_8).hasContent("hello");
     }
 
     @Test

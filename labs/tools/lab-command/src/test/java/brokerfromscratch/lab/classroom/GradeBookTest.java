@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -74,10 +75,10 @@ class GradeBookTest {
         var term = run(grade("02-a", "<Student A>", 1, "week", same), grade("02-a", "Student B", 2, "week", same));
 
         assertThat(term.rows().get(0).notes()).isEqualTo("Apart from starter and hints, the same code as Student B: Step1.java.");
-        assertThat(out.resolve("totals.csv")).content()
+        assertThat(out.resolve("totals.csv")).content(UTF_8)
             .contains("02-a: Apart from starter and hints, the same code as Student B");
-        assertThat(out.resolve("grades.html")).content().contains("<td>1 <mark>same code</mark>").doesNotContain("<Student");
-        assertThat(out.resolve("feedback/feedback-Student-A.html")).content()
+        assertThat(out.resolve("grades.html")).content(UTF_8).contains("<td>1 <mark>same code</mark>").doesNotContain("<Student");
+        assertThat(out.resolve("feedback/feedback-Student-A.html")).content(UTF_8)
             .contains("&lt;Student A&gt;", "1 of 5", "what failed").doesNotContain("Student B", "2 of 5", "same code");
     }
 
@@ -91,8 +92,8 @@ class GradeBookTest {
 
         assertThat(totals()).containsExactly("A,,5,5,5,,");
         assertThat(term.rows().get(0).copies()).isEmpty();
-        assertThat(out.resolve("totals.csv")).content().contains("31-a: " + share);
-        assertThat(out.resolve("grades.html")).content().containsSubsequence("Totals", "31-a: 97% of", "<h2>Lab 31-a")
+        assertThat(out.resolve("totals.csv")).content(UTF_8).contains("31-a: " + share);
+        assertThat(out.resolve("grades.html")).content(UTF_8).containsSubsequence("Totals", "31-a: 97% of", "<h2>Lab 31-a")
             .doesNotContain("<mark>");
     }
 
@@ -126,10 +127,10 @@ class GradeBookTest {
         run();
 
         assertThat(totals()).containsExactly("A,,7,10,7,,");
-        assertThat(out.resolve("totals.csv")).content().contains(",6,6,1,4,100,");
-        assertThat(out.resolve("grades.csv")).content()
+        assertThat(out.resolve("totals.csv")).content(UTF_8).contains(",6,6,1,4,100,");
+        assertThat(out.resolve("grades.csv")).content(UTF_8)
             .contains("notes,core points,max core points,optional points,max optional points", ",6,6,1,4");
-        assertThat(out.resolve("feedback/feedback-A.html")).content().contains("6 of 6</b> core points (100 %), and 1 of 4");
+        assertThat(out.resolve("feedback/feedback-A.html")).content(UTF_8).contains("6 of 6</b> core points (100 %), and 1 of 4");
     }
 
     private GradeBook book() throws IOException {

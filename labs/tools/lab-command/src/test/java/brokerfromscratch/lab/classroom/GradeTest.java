@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +23,7 @@ import picocli.CommandLine;
 @DisplayName("Grading a class")
 class GradeTest {
     private static final long LIMIT_MS = 2_000;
-    private static final Terminal TERMINAL = Terminal.into(new PrintStream(new ByteArrayOutputStream()));
+    private static final Terminal TERMINAL = Terminal.into(new PrintStream(new ByteArrayOutputStream(), true, UTF_8));
 
     @TempDir
     private static Path folder;

@@ -37,7 +37,7 @@ class ImportsTest {
         assertThat(lines("canvas-" + LAB)).containsExactly("Student,ID,SIS User ID,SIS Login ID,Section,Lab 02 (71)",
             "Points Possible,,,,,12.50", "\u00c4, Student,11,s011,a@example.org,Monday,12.50",
             "B, Student,12,s012,b@example.org,Monday,EX");
-        assertThat(printed.toString()).contains("unknown): C, Student; Guest").doesNotContain("Test");
+        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("unknown): C, Student; Guest").doesNotContain("Test");
     }
 
     @Test
@@ -80,7 +80,7 @@ class ImportsTest {
             "Identifier,Full name,Email address,Grade,Maximum grade,Last modified (grade)",
             "Participant 2,Student B,b@example.org,13.33,20,-");
         assertThat(out.resolve("moodle-worksheet-07-groups.csv")).doesNotExist();
-        assertThat(printed.toString()).contains("not written for 07-groups");
+        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("not written for 07-groups");
     }
 
     @Test
@@ -124,7 +124,7 @@ class ImportsTest {
             book.use(RosterFile.read(Files.writeString(out.resolve("roster.csv"), rosterOrNull)));
         }
         var term = book.save(List.of(grades));
-        new Imports(term, withOptional, Terminal.into(new PrintStream(printed)))
+        new Imports(term, withOptional, Terminal.into(new PrintStream(printed, true, StandardCharsets.UTF_8)))
             .writeTo(out, Stream.of(grades).map(Grade::lab).toList(), rosterOrNull != null);
         return term;
     }

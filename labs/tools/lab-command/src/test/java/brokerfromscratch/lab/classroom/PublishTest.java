@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -66,7 +67,7 @@ class PublishTest {
         small.write("shown/" + SmallClass.SOURCES + "Step1.java", SmallClass.source(1, "return 7;"));
 
         assertThat(publish()).contains("Step 1: One | 0 of 1 passed |");
-        assertThat(folder.resolve("shown/" + SmallClass.SOURCES + "Step1.java")).content().contains("return 7;");
+        assertThat(folder.resolve("shown/" + SmallClass.SOURCES + "Step1.java")).content(UTF_8).contains("return 7;");
     }
 
     @Test
@@ -92,14 +93,14 @@ class PublishTest {
     @DisplayName("takes the other files of a lab, warns of paths in them, names a key that it leaves, and follows a deletion")
     void otherFiles() throws Exception {
         var said = new ByteArrayOutputStream();
-        context = LearnerContext.at(small.repository(), Terminal.into(new PrintStream(said)));
+        context = LearnerContext.at(small.repository(), Terminal.into(new PrintStream(said, true, UTF_8)));
         write(1, "return 1;");
         small.write("clone/labs/02-segments/notes.txt", "see " + small.repository().root());
         small.write("clone/labs/02-segments/cluster.yaml", "client-key-data: AAAA");
 
         publish();
 
-        assertThat(said.toString()).contains("notes.txt seems to contain a name or path", "cluster.yaml was left out");
+        assertThat(said.toString(UTF_8)).contains("notes.txt seems to contain a name or path", "cluster.yaml was left out");
         assertThat(folder.resolve("shown/labs/02-segments/notes.txt")).exists();
         assertThat(folder.resolve("shown/labs/02-segments/cluster.yaml")).doesNotExist();
 

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Repository;
@@ -80,12 +81,13 @@ class SentRecordTest {
         var printed = new ByteArrayOutputStream();
 
         var exitCode = CommandLine.populateCommand(new GradeCommand(), folder.resolve("in").toString(), "--tasks")
-            .grade(REPOSITORY, Terminal.into(new PrintStream(printed)), (any, run) -> {
+            .grade(REPOSITORY, Terminal.into(new PrintStream(printed, true, UTF_8)), (any, run) -> {
                 throw new AssertionError("the checks must not run");
             });
 
-        assertThat(exitCode).as(printed.toString()).isZero();
-        assertThat(folder.resolve("in/lab-grades/totals.csv")).content().contains("\"writer\",\"\",1,2,", "\"taker\",\"\",0,2,");
+        assertThat(exitCode).as(printed.toString(UTF_8)).isZero();
+        assertThat(folder.resolve("in/lab-grades/totals.csv")).content(UTF_8)
+            .contains("\"writer\",\"\",1,2,", "\"taker\",\"\",0,2,");
     }
 
     private Path cloneAt(String name, int lab, int step, String record) throws IOException {

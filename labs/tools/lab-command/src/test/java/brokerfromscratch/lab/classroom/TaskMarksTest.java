@@ -49,8 +49,8 @@ class TaskMarksTest {
             sent("B", "day", FILLED_IN_BY_US, FILLED_IN_BY_US, FILLED_IN_BY_US, FAILING));
 
         assertThat(imported("32-a")).containsExactly("A 75.00", "B 0.00");
-        assertThat(out.resolve("totals.csv")).content().contains("\"A\",\"1\",3,4,3,");
-        assertThat(out.resolve("feedback/feedback-A.html")).content().contains("3 of 4 tasks solved", "75 %")
+        assertThat(out.resolve("totals.csv")).content(UTF_8).contains("\"A\",\"1\",3,4,3,");
+        assertThat(out.resolve("feedback/feedback-A.html")).content(UTF_8).contains("3 of 4 tasks solved", "75 %")
             .doesNotContain("Each check", "don't change the points");
     }
 
@@ -81,9 +81,10 @@ class TaskMarksTest {
         run(BY_TASKS, sent("A", "day", OPEN, OPEN), sent("B", "day", SOLVED, NOT_TESTED), sent("C", "day", NOT_FOUND, NOT_FOUND));
 
         assertThat(imported("31-a")).containsExactly("A 0.00");
-        assertThat(printed.toString()).containsPattern("left out .*: B; C");
-        assertThat(out.resolve("totals.csv")).content().contains("\"B\",\"2\",1,2,1,\"\",\"31-a\"", "Couldn't judge Task.t1");
-        assertThat(out.resolve("feedback/feedback-C.html")).content().contains("this total isn't final");
+        assertThat(printed.toString(UTF_8)).containsPattern("left out .*: B; C");
+        assertThat(out.resolve("totals.csv")).content(UTF_8)
+            .contains("\"B\",\"2\",1,2,1,\"\",\"31-a\"", "Couldn't judge Task.t1");
+        assertThat(out.resolve("feedback/feedback-C.html")).content(UTF_8).contains("this total isn't final");
     }
 
     @Test
@@ -118,7 +119,7 @@ class TaskMarksTest {
         run(BY_TASKS, sent("A", "day", NOT_FOUND, NOT_FOUND));
 
         assertThat(out.resolve("canvas-31-a.csv")).doesNotExist();
-        assertThat(printed.toString()).containsPattern("left out .*: A");
+        assertThat(printed.toString(UTF_8)).containsPattern("left out .*: A");
     }
 
     @Test
@@ -139,7 +140,7 @@ class TaskMarksTest {
         var term = run(BY_CHECKS, checked(sent("A", "another week"), 3));
 
         assertThat(imported("31-a")).containsExactly("A 100.00", "B 100.00");
-        assertThat(printed.toString()).doesNotContain("changed");
+        assertThat(printed.toString(UTF_8)).doesNotContain("changed");
         assertThat(imported("02-a")).containsExactly("A 3.00");
         assertThat(term.sum("A", Grade::core).inWords()).isEqualTo("4 of 6");
     }
@@ -149,13 +150,14 @@ class TaskMarksTest {
     void homework() throws IOException {
         run(BY_TASKS, sent("D", "day 1", SOLVED, FILLED_IN_BY_US), sent("B", "day 1", SOLVED, OPEN));
         run(BY_TASKS, sent("D", "day 2", SOLVED, SOLVED, OPEN, OPEN), sent("B", "day 2", SOLVED, OPEN, SOLVED, OPEN));
-        assertThat(printed.toString()).contains("D, 31-a: has since solved Task.t1", "grade for 31-a").doesNotContain("changed");
+        assertThat(printed.toString(UTF_8)).contains("D, 31-a: has since solved Task.t1", "grade for 31-a")
+            .doesNotContain("changed");
 
         run(BY_TASKS, sent("D", "day 2", SOLVED, SOLVED), sent("B", "day 2", SOLVED, OPEN), sent("C", "day 2", OPEN, OPEN));
 
-        assertThat(printed.toString()).contains("D, 31-a: from 1 of 2 to 2 of 2", "C, 31-a: from missing to 0 of 2")
+        assertThat(printed.toString(UTF_8)).contains("D, 31-a: from 1 of 2 to 2 of 2", "C, 31-a: from missing to 0 of 2")
             .doesNotContain("B, 31-a");
-        assertThat(out.resolve("feedback/feedback-D.html")).content().contains("2 of 2 tasks solved");
+        assertThat(out.resolve("feedback/feedback-D.html")).content(UTF_8).contains("2 of 2 tasks solved");
     }
 
     @Test
@@ -188,11 +190,11 @@ class TaskMarksTest {
 
         assertThat(imported("32-a")).containsExactly("A 75.00");
         assertThat(book().asStored().sum("A", Grade::core).inWords()).isEqualTo("3 of 4");
-        assertThat(printed.toString()).contains("32-a keeps its marks").doesNotContain("changed");
+        assertThat(printed.toString(UTF_8)).contains("32-a keeps its marks").doesNotContain("changed");
 
         run(BY_TASKS, later);
 
-        assertThat(printed.toString()).contains("A, 32-a: from 3 of 4 to 1 of 2");
+        assertThat(printed.toString(UTF_8)).contains("A, 32-a: from 3 of 4 to 1 of 2");
     }
 
     @Test
@@ -204,10 +206,10 @@ class TaskMarksTest {
         run(BY_TASKS, sent("B", "before release 12", SOLVED, OPEN));
 
         assertThat(imported("31-a")).contains("A 100.00");
-        assertThat(out.resolve("totals.csv")).content().contains(",same as ours\r\n", "coincide): Task.t0.\",1\r\n")
+        assertThat(out.resolve("totals.csv")).content(UTF_8).contains(",same as ours\r\n", "coincide): Task.t0.\",1\r\n")
             .containsPattern("\"B\".*,\r\n");
-        assertThat(out.resolve("grades.html")).content().contains("<td>2<small>1 the same as ours", SameAsOurs.CAUTION);
-        assertThat(out.resolve("feedback/feedback-A.html")).content().doesNotContain("same as ours");
+        assertThat(out.resolve("grades.html")).content(UTF_8).contains("<td>2<small>1 the same as ours", SameAsOurs.CAUTION);
+        assertThat(out.resolve("feedback/feedback-A.html")).content(UTF_8).doesNotContain("same as ours");
     }
 
     private GradeBook book() throws IOException {
@@ -223,7 +225,7 @@ class TaskMarksTest {
         var feedback = new Feedback(term);
         new GradeTable(term, feedback).writeTo(out);
         feedback.writeTo(out);
-        var terminal = Terminal.into(new PrintStream(printed));
+        var terminal = Terminal.into(new PrintStream(printed, true, UTF_8));
         new Imports(term, false, terminal).writeTo(out, labs, false);
         new MarksReport(term, List.of(grades), terminal).tell(before, lab -> "grade for " + lab);
         return term;

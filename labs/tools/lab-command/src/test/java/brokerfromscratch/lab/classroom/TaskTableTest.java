@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.project.Given;
@@ -28,14 +29,14 @@ class TaskTableTest {
         run(grade("A & B", "week 1", State.SOLVED, State.OPEN));
         run(grade("=D", "week 2", State.FILLED_IN_BY_US, State.NOT_TESTED));
 
-        assertThat(out.resolve("tasks.csv")).content().startsWith("\ufeffname,file,handed in,lab,status,solved,tasks,"
+        assertThat(out.resolve("tasks.csv")).content(UTF_8).startsWith("\ufeffname,file,handed in,lab,status,solved,tasks,"
             + "solved so far,tasks so far,33-original,33-is-enough,33-original state,33-is-enough state,"
             + "remarks,notes,id,email\r\n")
             .contains(",\"011 & 12\",\"a@example.org &\"\r\n", ",\"'=1\",\"c@example.org\"\r\n")
             .containsPattern("\"A & B\",.*,1,2,1,2,1,0,\"solved\",\"open\"").containsPattern("\"C\",.*\"missing\",,,,,,,,,")
             .containsPattern("\"'=D\",.*,0,2,0,2,0,,\"filled in by us\",\"not tested\"");
-        assertThat(out.resolve("grades.html")).content().contains("originalOf<small>1 solved", "filled in by us");
-        assertThat(out.resolve("feedback/feedback-B.html")).content().containsSubsequence("solved", "Sequences.originalOf")
+        assertThat(out.resolve("grades.html")).content(UTF_8).contains("originalOf<small>1 solved", "filled in by us");
+        assertThat(out.resolve("feedback/feedback-B.html")).content(UTF_8).containsSubsequence("solved", "Sequences.originalOf")
             .doesNotContain("filled in by us");
     }
 
@@ -65,9 +66,9 @@ class TaskTableTest {
                              "remark": "fails <this>"}]""")));
         run();
 
-        assertThat(out.resolve("tasks.csv")).content().containsPattern("\"New\",.*,0,1,0,1,0,\"failing\"")
+        assertThat(out.resolve("tasks.csv")).content(UTF_8).containsPattern("\"New\",.*,0,1,0,1,0,\"failing\"")
             .containsPattern("\"Old\",.*\"incomplete\",,,,,,,");
-        assertThat(out.resolve("grades.html")).content().contains("fails &lt;this&gt;", "grade it again");
+        assertThat(out.resolve("grades.html")).content(UTF_8).contains("fails &lt;this&gt;", "grade it again");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,8 +43,9 @@ class FaultyLayerTest {
     void written() throws IOException {
         var copy = FaultyLayer.write(lab, CataloguedMistake.named(lab, "cuts-too-much"), root.resolve("target/copy"));
 
-        assertThat(copy.resolve("minibroker/segment/Segment.java")).content().contains("return 2;").doesNotContain("return 1;");
-        assertThat(lab.solution().resolve("src/main/java/minibroker/segment/Segment.java")).content().contains("return 1;");
+        assertThat(copy.resolve("minibroker/segment/Segment.java")).content(UTF_8).contains("return 2;")
+            .doesNotContain("return 1;");
+        assertThat(lab.solution().resolve("src/main/java/minibroker/segment/Segment.java")).content(UTF_8).contains("return 1;");
     }
 
     @Test

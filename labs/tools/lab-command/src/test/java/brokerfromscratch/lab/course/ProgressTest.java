@@ -67,7 +67,7 @@ class ProgressTest {
 
         assertThat(progress.earlierRecord().given()).isEqualTo(Map.of("31-settings-self", Given.STUB, "31-validate", Given.ANSWER));
         assertThat(List.of(1, 2, 3)).map(progress.lab("31")::wasEverGreen).containsExactly(true, true, false);
-        assertThat(file).content().contains("untestedStep", "2026-12-30-101500");
+        assertThat(file).content(StandardCharsets.UTF_8).contains("untestedStep", "2026-12-30-101500");
     }
 
     @Test
@@ -79,9 +79,9 @@ class ProgressTest {
         assertThat(List.of("31", "32")).map(lab -> progress.lab(lab).wasOursTaken()).containsExactly(false, true);
 
         progress.begunAgain("32");
-        assertThat(file).content().doesNotContain("taken");
+        assertThat(file).content(StandardCharsets.UTF_8).doesNotContain("taken");
         progress.oursTaken("31");
-        assertThat(file).content().containsOnlyOnce("\"taken\" : true");
+        assertThat(file).content(StandardCharsets.UTF_8).containsOnlyOnce("\"taken\" : true");
     }
 
     @Test
@@ -131,7 +131,7 @@ class ProgressTest {
 
         assertThat(said).contains("could not be read", "kept as progress-unreadable-", "your code has not changed").hasLineCount(1);
         assertThat(progress.current()).hasValue("02");
-        assertThat(file).content().contains("started");
+        assertThat(file).content(StandardCharsets.UTF_8).contains("started");
         try (var files = Files.list(file.getParent())) {
             assertThat(files.filter(kept -> kept.getFileName().toString().startsWith("progress-unreadable"))).singleElement()
                 .satisfies(kept -> assertThat(Files.readString(kept)).isEqualTo(text));

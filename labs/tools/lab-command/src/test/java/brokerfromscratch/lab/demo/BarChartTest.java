@@ -43,6 +43,6 @@ class BarChartTest {
     }
 
     private static Terminal terminal(Charset charset) {
-        return new Terminal(new PrintStream(new ByteArrayOutputStream()), charset);
+        return new Terminal(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8), charset);
     }
 }

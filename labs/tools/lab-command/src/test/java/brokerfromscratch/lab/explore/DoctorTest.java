@@ -54,7 +54,7 @@ class DoctorTest {
         var finding = DoctorCommand.tried(new Repository(root), "labs", "work", new Processes.Ended(1, "no loopback"));
 
         assertThat(finding.level()).isEqualTo(Level.FAIL);
-        assertThat(Path.of(finding.found().split("; see ")[1])).hasContent("no loopback");
+        assertThat(Path.of(finding.found().split("; see ")[1])).usingCharset(StandardCharsets.UTF_8).hasContent("no loopback");
     }
 
     @Test

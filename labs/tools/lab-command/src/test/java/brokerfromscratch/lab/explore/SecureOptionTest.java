@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.explore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.brokers.NodeSettings;
@@ -27,7 +28,7 @@ class SecureOptionTest {
 
         assertThat(SecureOption.prepare(folder).applyTo(NodeSettings.alone(0)).toMap())
             .isEqualTo(first.applyTo(NodeSettings.alone(0)).toMap());
-        assertThat(folder.resolve("broker.pem")).hasContent(key);
+        assertThat(folder.resolve("broker.pem")).usingCharset(UTF_8).hasContent(key);
         assertThat(Files.readString(server)).contains("listeners=SASL_SSL").doesNotContain("PLAINTEXT");
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             for (var name : List.of("server.properties", "admin.properties", "alice.properties", "broker.pem")) {
@@ -45,7 +46,7 @@ class SecureOptionTest {
         var oldAuthority = Files.readString(folder.resolve("ca.pem"));
         var newAuthority = Files.readString(folder.resolve("new/ca.pem"));
         var trusted = NodeSettings.read(folder.resolve("new/admin.properties")).toMap().get("ssl.truststore.location");
-        assertThat(Path.of(trusted)).content().contains(oldAuthority, newAuthority);
-        assertThat(folder.resolve("new/broker.pem")).content().contains(newAuthority).doesNotContain(oldAuthority);
+        assertThat(Path.of(trusted)).content(UTF_8).contains(oldAuthority, newAuthority);
+        assertThat(folder.resolve("new/broker.pem")).content(UTF_8).contains(newAuthority).doesNotContain(oldAuthority);
     }
 }

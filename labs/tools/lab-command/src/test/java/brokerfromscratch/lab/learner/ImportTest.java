@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,7 +63,7 @@ class ImportTest {
 
         assertThat(importOld()).contains("MyTest.java", "notes.txt", "sketch.png").doesNotContain("banner.txt");
 
-        assertThat(here.lab().programs().resolve("MyTest.java")).hasContent("class MyTest {}");
+        assertThat(here.lab().programs().resolve("MyTest.java")).usingCharset(UTF_8).hasContent("class MyTest {}");
         assertThat(here.lab().home().resolve("sketch.png")).hasSameBinaryContentAs(picture);
         assertThat(here.lab().home().resolve("target")).doesNotExist();
         assertThat(importOld()).contains("There is nothing to copy");
@@ -77,9 +78,9 @@ class ImportTest {
 
         assertThat(importOld()).contains("imported-files", "notes.txt", "ScanCheck.java");
 
-        assertThat(notes).hasContent("newer");
+        assertThat(notes).usingCharset(UTF_8).hasContent("newer");
         assertThat(here.lab().programs()).doesNotExist();
-        assertThat(here.lab().aside().resolve("imported-files/notes.txt")).hasContent("older");
+        assertThat(here.lab().aside().resolve("imported-files/notes.txt")).usingCharset(UTF_8).hasContent("older");
     }
 
     @Test
@@ -94,7 +95,7 @@ class ImportTest {
         old.write(LAB + "pom.xml", shipped + "<!-- mine -->");
 
         assertThat(importOld()).containsSubsequence("your version replaces the course's", "pom.xml");
-        assertThat(pom).hasContent(current + "<!-- mine -->");
+        assertThat(pom).usingCharset(UTF_8).hasContent(current + "<!-- mine -->");
         assertThat(importOld()).doesNotContain("pom.xml");
     }
 
@@ -110,7 +111,7 @@ class ImportTest {
 
         assertThat(here.progress().repairedIncidents()).containsExactly("santos");
         assertThat(Night.passed(here.repository())).isPresent();
-        assertThat(newer).hasContent("newer");
+        assertThat(newer).usingCharset(UTF_8).hasContent("newer");
     }
 
     @Test
@@ -121,7 +122,7 @@ class ImportTest {
         for (int time = 1; time <= 2; time++) {
             assertThat(importOld()).contains("your files here stay as they are", "imported");
             assertThat(here.text()).contains("= 43;");
-            assertThat(here.lab().aside().resolve("imported").resolve(SmallCourse.FILE)).hasSameTextualContentAs(old.file());
+            assertThat(here.lab().aside().resolve("imported").resolve(SmallCourse.FILE)).hasSameBinaryContentAs(old.file());
             assertThat(here.lab().aside()).isDirectoryNotContaining("glob:**/imported-2");
         }
     }
@@ -138,7 +139,7 @@ class ImportTest {
         assertThat(importOld()).contains("02-segments: there is a new edition. You write all of it.", "edition-1");
 
         assertThat(here.text()).isEqualTo(starter);
-        assertThat(here.lab().aside(1).resolve(SmallCourse.FILE)).hasSameTextualContentAs(old.file());
+        assertThat(here.lab().aside(1).resolve(SmallCourse.FILE)).hasSameBinaryContentAs(old.file());
         assertThat(here.overview()).contains("done; there is a new edition");
         assertThat(here.say(new WhichCommand())).contains("Yours in 02-segments: Segment");
         assertThat(here.say(new StartCommand(), "02")).contains("New in this edition: You write all of it.", "edition-1");
@@ -158,7 +159,7 @@ class ImportTest {
 
         ImportCommand.startNewEditions(old.repository());
         assertThat(old.text()).isEqualTo(starter);
-        assertThat(old.lab().aside(1).resolve(SmallCourse.FILE)).content().contains("= 42;");
+        assertThat(old.lab().aside(1).resolve(SmallCourse.FILE)).content(UTF_8).contains("= 42;");
         assertThat(old.progress().lab("02").isFinished()).isTrue();
         assertThat(old.progress().lab("02").isGreen(1)).isFalse();
 

@@ -76,7 +76,7 @@ class MishapsTest {
         Folders.delete(course.repository().learner());
         assertStops("32", "position.yaml", "start 31 3");
         start("31 3");
-        assertThat(record).hasContent(recorded);
+        assertThat(record).usingCharset(StandardCharsets.UTF_8).hasContent(recorded);
     }
 
     @Test

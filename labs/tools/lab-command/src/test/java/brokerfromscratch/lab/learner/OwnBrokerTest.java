@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,7 +74,7 @@ class OwnBrokerTest {
 
         course.say(new SolutionCommand(), "31", "1", "--take", "Frames.java", "Request");
         assertThat(project()).containsOnlyKeys("ownbroker/Main.java", "ownbroker/Frames.java", "ownbroker/Request.java");
-        assertThat(theirs).hasContent("class Main { int mine; }");
+        assertThat(theirs).usingCharset(UTF_8).hasContent("class Main { int mine; }");
 
         course.say(new SolutionCommand(), "38", "3", "--take");
         assertThat(project()).isEqualTo(OURS.programAfter(38, 3));
@@ -224,7 +225,7 @@ class OwnBrokerTest {
         course.finish("32");
 
         assertThatThrownBy(() -> course.say(new ResetCommand(), "33")).hasMessageContainingAll("start 33 --ours", "reset 31");
-        assertThat(theirs).content().contains("mine");
+        assertThat(theirs).content(UTF_8).contains("mine");
         assertThat(course.progress().lab("32").isFinished()).isTrue();
 
         assertThat(course.say(new ResetCommand(), "31")).contains("labs 31 and 32 are open again");
@@ -278,7 +279,8 @@ class OwnBrokerTest {
 
         fresh.say(new ImportCommand(), root.resolve("old").toString());
 
-        assertThat(root.resolve("new").resolve(MAIN.replace("Main", "net/Server"))).hasContent("class Server {}");
+        assertThat(root.resolve("new").resolve(MAIN.replace("Main", "net/Server"))).usingCharset(UTF_8)
+            .hasContent("class Server {}");
         assertThat(fresh.progress().lab("32").isFinished()).isTrue();
         assertThat(fresh.progress().lab("33").isFinished()).isTrue();
     }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
@@ -100,11 +101,11 @@ class OwnChecksTest {
 
         live.earlierLabsBegin(new LabReport(full.lab(), full.judge(), null, report(32, Status.NOT_RUN).checks(), 1));
 
-        assertThat(out.toString()).contains("3000 readings arrived");
+        assertThat(out.toString(UTF_8)).contains("3000 readings arrived");
         assertThat(course.progress().lab("32")).matches(saved -> saved.isGreenAlone(full.lab()) && !saved.isFinished());
         live.sayReport(full, course.ownBroker().sources(), false, false);
         live.conclude(full, true);
-        assertThat(out.toString()).containsOnlyOnce("3000 readings arrived").contains("The lab is done");
+        assertThat(out.toString(UTF_8)).containsOnlyOnce("3000 readings arrived").contains("The lab is done");
     }
 
     @Test
@@ -158,11 +159,11 @@ class OwnChecksTest {
         }
         live.sayReport(report, course.ownBroker().sources(), false, false);
         live.conclude(report, !report.isMomentRed());
-        return out.toString();
+        return out.toString(UTF_8);
     }
 
     private LiveProgress live(int lab, ByteArrayOutputStream out) {
-        var context = LearnerContext.at(course.repository(), Terminal.into(new PrintStream(out, true)));
+        var context = LearnerContext.at(course.repository(), Terminal.into(new PrintStream(out, true, UTF_8)));
         return new LiveProgress(context, context.course().ownBrokerLab(lab), true);
     }
 

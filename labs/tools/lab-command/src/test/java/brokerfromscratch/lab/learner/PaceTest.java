@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
@@ -130,7 +131,7 @@ class PaceTest {
         edit("ownbroker/Broker.java", "class Broker {", "class Broker { // saved");
 
         assertThatThrownBy(() -> running.run("lab start")).hasMessageContaining("Run it again");
-        assertThat(labs.get(0).sources().resolve("Broker.java")).content().contains("// saved");
+        assertThat(labs.get(0).sources().resolve("Broker.java")).content(UTF_8).contains("// saved");
     }
 
     @Test
@@ -174,7 +175,7 @@ class PaceTest {
 
         assertThat(printed(CourseOverview::showBriefly)).contains("task by task", "in step 3");
         assertThat(start()).contains("Sequences.requireNext is not written yet");
-        assertThat(course.repository().progressFile()).content().doesNotContain("givenUpTo", "STUB");
+        assertThat(course.repository().progressFile()).content(UTF_8).doesNotContain("givenUpTo", "STUB");
         assertThat(ProjectRecord.in(labs.get(0).sourceRoot()).orElseThrow())
             .matches(record -> record.pace() == Pace.TASKS && record.step().equals(new Stop(33, 3)))
             .extracting(ProjectRecord::given, MAP).containsEntry("33-original", Given.STUB)
@@ -197,7 +198,7 @@ class PaceTest {
         assertThat(start("36", "2")).doesNotContain("replaced", "This release");
         assertThat(course.ownBroker().read().files()).containsEntry("ownbroker/ReadRequests.java",
             labs.get(0).pieces().programAfter(36, 2).get("ownbroker/ReadRequests.java"));
-        assertThat(labs.get(0).sources().resolve("Group.java")).content()
+        assertThat(labs.get(0).sources().resolve("Group.java")).content(UTF_8)
             .contains(labs.get(0).pieces().named(35, "expire").added());
     }
 
@@ -236,7 +237,7 @@ class PaceTest {
 
     private void edit(String path, String old, String text) throws IOException {
         var file = labs.get(0).sourceRoot().resolve(path);
-        assertThat(file).content().contains(old);
+        assertThat(file).content(UTF_8).contains(old);
         Files.writeString(file, Files.readString(file).replace(old, text));
     }
 
@@ -246,8 +247,8 @@ class PaceTest {
 
     private String printed(Consumer<LearnerContext> command) {
         var out = new ByteArrayOutputStream();
-        command.accept(LearnerContext.at(course.repository(), Terminal.into(new PrintStream(out, true))));
-        return out.toString();
+        command.accept(LearnerContext.at(course.repository(), Terminal.into(new PrintStream(out, true, UTF_8))));
+        return out.toString(UTF_8);
     }
 
     private String start(String... arguments) throws Exception {

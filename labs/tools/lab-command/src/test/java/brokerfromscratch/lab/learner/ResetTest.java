@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +39,7 @@ class ResetTest {
         assertThat(course.text()).isEqualTo(given);
         assertThat(course.file().resolveSibling("Mine.java")).doesNotExist();
         assertThat(kept()).extracting(file -> file.getFileName().toString()).containsExactly("Mine.java", "Segment.java");
-        assertThat(kept().get(1)).content().contains("int size = 42;");
+        assertThat(kept().get(1)).content(UTF_8).contains("int size = 42;");
         assertThat(said).contains("Restored: Segment.java", "Removed: Mine.java", "To get your work back", "Your files are saved in",
             kept().get(1).getParent().getParent().getParent().getFileName().toString());
         assertThat(course.progress().lab("02").isGreen(1)).isFalse();

@@ -91,7 +91,7 @@ class TasksTest {
         assertThat(state()).isEqualTo(TaskState.ABSENT);
 
         assertThat(start("32 1 --tasks")).contains("yours   Topics.validate");
-        assertThat(topics).content().contains("return mine();", "static Errors mine()");
+        assertThat(topics).content(StandardCharsets.UTF_8).contains("return mine();", "static Errors mine()");
     }
 
     @Test
@@ -104,7 +104,7 @@ class TasksTest {
         start("32 1 --tasks");
 
         assertThatThrownBy(() -> start("32 1 --tasks")).hasMessageContainingAll("nothing has changed", "MINE", "--tasks --ours");
-        assertThat(main).content().contains("implements Limits");
+        assertThat(main).content(StandardCharsets.UTF_8).contains("implements Limits");
 
         assertThat(start("32 1 --tasks --ours")).contains("ours    Topics.validate", "implements Limits");
     }
@@ -117,7 +117,7 @@ class TasksTest {
         course.say(new SolutionCommand(), "31", "3", "--take");
 
         assertThat(start("--stub " + VALIDATE)).contains("Topics.validate is a stub");
-        assertThat(topics).hasContent(withStub);
+        assertThat(topics).usingCharset(StandardCharsets.UTF_8).hasContent(withStub);
 
         answer("return Errors.NONE;");
         assertThatThrownBy(() -> start("--stub Topics.validate")).hasMessageContaining("your own answer");

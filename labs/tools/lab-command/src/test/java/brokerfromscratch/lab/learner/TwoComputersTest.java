@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,7 +61,7 @@ class TwoComputersTest {
         Passed.of(context).noteGreen(Stop.of(task)::equals);
         quickTests(Verdict.Kind.PASSED);
         ProgressUpdate.examinationPassed(context);
-        assertThat(record).hasContent(pushed);
+        assertThat(record).usingCharset(UTF_8).hasContent(pushed);
 
         Files.writeString(topics, Files.readString(topics).replace("return null;", "return Errors.NONE;"));
         changeComputer();
@@ -86,7 +87,7 @@ class TwoComputersTest {
             """.formatted(Passed.of(context).project().checksum(task)));
 
         assertThat(start()).contains("your answers: 1", "Lab 32, step 1");
-        assertThat(record).content().contains("31-validate: stub, passed", "lab-31: done").doesNotContain("=======");
+        assertThat(record).content(UTF_8).contains("31-validate: stub, passed", "lab-31: done").doesNotContain("=======");
     }
 
     @Test
@@ -97,13 +98,13 @@ class TwoComputersTest {
             .formatted(Arrays.hashCode(Files.readAllBytes(topics))));
         assertThat(Passed.of(context).pending()).isEmpty();
         start("32");
-        assertThat(record).content().contains("31-validate: stub, green");
+        assertThat(record).content(UTF_8).contains("31-validate: stub, green");
 
         quickTests(Verdict.Kind.PASSED);
-        assertThat(record).content().contains("31-validate: stub, passed");
+        assertThat(record).content(UTF_8).contains("31-validate: stub, passed");
 
         quickTests(Verdict.Kind.FAILED);
-        assertThat(record).content().contains("31-validate: stub, green");
+        assertThat(record).content(UTF_8).contains("31-validate: stub, green");
     }
 
     @Test

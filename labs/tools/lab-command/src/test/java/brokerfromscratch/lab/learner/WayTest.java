@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -157,7 +158,8 @@ class WayTest {
         assertThat(course.text()).contains("size += bytes;", "private void grow()", "throw todo(\"Lab 02, step 2: walk\");")
             .doesNotContain("lesson");
         try (var saved = Files.walk(root.resolve(".lab/aside/02-segments"))) {
-            assertThat(saved.filter(Files::isRegularFile)).singleElement().satisfies(file -> assertThat(file).content().contains("size = 7;"));
+            assertThat(saved.filter(Files::isRegularFile)).singleElement()
+                .satisfies(file -> assertThat(file).content(UTF_8).contains("size = 7;"));
         }
         assertThat(course.say(new WhichCommand())).as("given code is not the learner's").startsWith("No step is green yet");
         assertThat(course.say(new StartCommand(), "02", "--step", "2")).as("nothing to do").doesNotContain("saved in");

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.pages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +20,7 @@ class WorkshopProblemsTest {
     @DisplayName("stops only its own deck, and is a warning if that deck was built")
     void ownDeck(@TempDir Path decks) throws IOException {
         var printed = new ByteArrayOutputStream();
-        var terminal = Terminal.into(new PrintStream(printed));
+        var terminal = Terminal.into(new PrintStream(printed, true, UTF_8));
         Files.writeString(decks.resolve("faulty.problems.txt"), "there is no `02 kill`\n");
         Files.writeString(decks.resolve("old.problems.txt"), "a slide is skipped\n");
         Files.createFile(decks.resolve("old.html"));
@@ -27,7 +28,7 @@ class WorkshopProblemsTest {
         ReadCommand.reportProblems(decks, "02-segments.html", terminal);
         ReadCommand.reportProblems(decks, "old.html", terminal);
 
-        assertThat(printed.toString().lines()).containsExactly("Warning: a slide is skipped");
+        assertThat(printed.toString(UTF_8).lines()).containsExactly("Warning: a slide is skipped");
         assertThatThrownBy(() -> ReadCommand.reportProblems(decks, "faulty.html", terminal)).hasMessageContaining("`02 kill`");
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.pieces;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -134,7 +135,7 @@ class PiecesTest {
 
         assertThat(pieces.programAfter(31, 0)).isEqualTo(OwnBrokerSource.EMPTY.files());
         assertThat(pieces.programAfter(38, 3)).hasSameSizeAs(MarkedLayer.sourceFiles(sources))
-            .allSatisfy((name, text) -> assertThat(sources.resolve(name)).hasContent(text));
+            .allSatisfy((name, text) -> assertThat(sources.resolve(name)).usingCharset(UTF_8).hasContent(text));
     }
 
     @Test
@@ -143,7 +144,7 @@ class PiecesTest {
         var tests = OURS.resolve("../../labs/31-38-own-broker/src/test/java/ownbroker/checks/rules");
 
         assertThat(Pieces.read(OURS).tasks()).allSatisfy(task ->
-            assertThat(tests.resolve(task.task().test() + ".java")).content().contains("@Tag(\"" + task.id() + "\")"));
+            assertThat(tests.resolve(task.task().test() + ".java")).content(UTF_8).contains("@Tag(\"" + task.id() + "\")"));
     }
 
     private Pieces read(String source, String pieces) throws IOException {

@@ -33,8 +33,8 @@ class PublishedFolderTest {
         publish("A.java", "second");
 
         assertThat(readme()).startsWith("# Caf\u00e9\n").contains("second").doesNotContain("first").endsWith("Thanks!");
-        assertThat(root.resolve(".git/HEAD")).hasContent("main");
-        assertThat(root.resolve("pom.xml")).hasContent("mine");
+        assertThat(root.resolve(".git/HEAD")).usingCharset(UTF_8).hasContent("main");
+        assertThat(root.resolve("pom.xml")).usingCharset(UTF_8).hasContent("mine");
     }
 
     @Test
@@ -44,7 +44,7 @@ class PublishedFolderTest {
         publish("B.java", "second");
 
         assertThat(root.resolve("src").toFile().list()).containsExactly("B.java");
-        assertThat(aside.resolve("src/A.java")).hasContent("first");
+        assertThat(aside.resolve("src/A.java")).usingCharset(UTF_8).hasContent("first");
     }
 
     @Test
@@ -56,7 +56,7 @@ class PublishedFolderTest {
         Files.writeString(root.resolve("README.md"), readme().replace("first", "great"));
 
         assertThatThrownBy(() -> publish("A.java", "second")).hasMessageContainingAll("src/A.java", "src/New.java", "README.md");
-        assertThat(root.resolve("src/A.java")).hasContent("edited");
+        assertThat(root.resolve("src/A.java")).usingCharset(UTF_8).hasContent("edited");
         assertThat(readme()).contains("great");
     }
 
@@ -80,7 +80,7 @@ class PublishedFolderTest {
 
         assertThat(new PublishedFolder(root).labs()).containsExactly("02");
         publish("A.java", "second");
-        assertThat(root.resolve("src/A.java")).hasContent("second");
+        assertThat(root.resolve("src/A.java")).usingCharset(UTF_8).hasContent("second");
     }
 
     private void publish(String name, String text) throws IOException {

@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.shell;
 
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,8 @@ public final class Warnings extends PrintStream {
     private final ThreadLocal<String> held = new ThreadLocal<>();                   // the line that a thread is logging
 
     private Warnings(PrintStream terminal) {
-        super(terminal, true);
+        // From JDK 18 on, the default charset is UTF-8 whatever the terminal uses.
+        super(terminal, true, Charset.forName(System.getProperty("stderr.encoding", Charset.defaultCharset().name())));
     }
 
     /** Begins to hold warnings back. JShell calls this at its start, before any class has a logger. */

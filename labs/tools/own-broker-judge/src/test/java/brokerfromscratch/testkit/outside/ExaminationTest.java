@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.outside;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.recording.Outages;
@@ -40,7 +41,7 @@ class ExaminationTest {
         of(moves -> Verdict.PASSED).random(7);
 
         assertThat(played).isEqualTo(first).hasSize(Examination.SCHEDULES).doesNotHaveDuplicates();
-        assertThat(folder.resolve("recording.svg")).content().contains("A node starts.");
+        assertThat(folder.resolve("recording.svg")).content(UTF_8).contains("A node starts.");
     }
 
     @Test
@@ -61,7 +62,8 @@ class ExaminationTest {
         var exitCode = of(moves -> Collections.indexOfSubList(moves, FATAL) >= 0 ? Verdict.WRONG : Verdict.PASSED).random(seed);
 
         assertThat(exitCode).isEqualTo(Examination.FAILED);
-        assertThat(printed.toString().strip()).endsWith("lab check 38 --exam --schedule kill-followers,kill-leader,kill-leader");
+        assertThat(printed.toString(UTF_8).strip())
+            .endsWith("lab check 38 --exam --schedule kill-followers,kill-leader,kill-leader");
     }
 
     @Test
@@ -85,7 +87,7 @@ class ExaminationTest {
     void unknownMove() {
         assertThat(of(moves -> Verdict.PASSED).repeat("kill-leader,dance")).isEqualTo(Examination.WRONG_USE);
         assertThat(played).isEmpty();
-        assertThat(printed.toString()).contains("'dance' is no move", "pause-all");
+        assertThat(printed.toString(UTF_8)).contains("'dance' is no move", "pause-all");
     }
 
     @Test
@@ -99,11 +101,11 @@ class ExaminationTest {
     @DisplayName("says that the cuts are not judged if the nodes bypass the links, and only then")
     void bypassed() {
         of(moves -> Verdict.PASSED).random(7);
-        assertThat(folder.resolve("result.txt")).content().contains("Passed.").doesNotContain("not judged");
+        assertThat(folder.resolve("result.txt")).content(UTF_8).contains("Passed.").doesNotContain("not judged");
         isBypassed = true;
 
         assertThat(of(moves -> Verdict.PASSED).random(7)).isEqualTo(Examination.PASSED);
-        assertThat(folder.resolve("result.txt")).content().contains("not judged, because your nodes bypass the links");
+        assertThat(folder.resolve("result.txt")).content(UTF_8).contains("not judged, because your nodes bypass the links");
     }
 
     @Test
@@ -114,7 +116,7 @@ class ExaminationTest {
         assertThat(of(moves -> Verdict.PASSED).random(7)).isEqualTo(Examination.PASSED);
 
         assertThat(played).hasSize(2 + Examination.SCHEDULES);
-        assertThat(printed.toString()).contains("cuts and delays are not judged");
+        assertThat(printed.toString(UTF_8)).contains("cuts and delays are not judged");
     }
 
     @Test
@@ -123,7 +125,7 @@ class ExaminationTest {
         of(moves -> played.size() == 2 ? Verdict.WRONG : Verdict.PASSED).random(7);
 
         assertThat(folder.resolve("nodes").toFile().list()).containsExactly("try-2");
-        assertThat(printed.toString()).contains(Path.of("nodes", "try-2").toString());
+        assertThat(printed.toString(UTF_8)).contains(Path.of("nodes", "try-2").toString());
     }
 
     private Examination of(Function<List<Move>, Verdict> broker) {
@@ -135,6 +137,6 @@ class ExaminationTest {
             var cannotBegin = needsDirectConnections && moves.stream().anyMatch(Move::needsLinks);
             return new Result(cannotBegin ? Verdict.STUCK : broker.apply(moves), cannotBegin ? List.of() : moves, List.of(),
                 List.of("details"), true, isBypassed, nodes, outages);
-        }, () -> isBusy, new PrintStream(printed, true), "lab check 38 --exam", folder);
+        }, () -> isBusy, new PrintStream(printed, true, UTF_8), "lab check 38 --exam", folder);
     }
 }

@@ -21,7 +21,7 @@ class NodeOutputTest {
         var text = "ready\njava.lang.StackOverflowError\n" + (FRAME + "\n").repeat(1024);
 
         assertThat(of(text).last(3)).containsExactly("java.lang.StackOverflowError", FRAME, FRAME);
-        assertThat(folder.resolve("output.txt")).hasContent(text);
+        assertThat(folder.resolve("output.txt")).usingCharset(StandardCharsets.UTF_8).hasContent(text);
     }
 
     @Test
