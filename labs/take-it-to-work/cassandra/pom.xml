@@ -32,7 +32,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>13-SNAPSHOT</version>
+      <version>14-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>
