@@ -55,7 +55,8 @@ public record Task(List<String> signature, List<String> body, List<String> alter
 
     /** Returns true if some code still throws this task's stub, whatever else it does. A stub in a comment doesn't count. */
     public boolean isOpenIn(String code) {
-        return Token.wordsOf(Token.allIn(code)).contains('"' + YOUR_TURN + method() + '"');
+        var message = '"' + YOUR_TURN + method() + '"';
+        return code.contains(message) && Token.wordsOf(Token.allIn(code)).contains(message);
     }
 
     /** Returns a file of ours with the stub in place of our answer. The imports stay, because the reader may need them. */

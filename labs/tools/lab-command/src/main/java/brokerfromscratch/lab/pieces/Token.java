@@ -5,12 +5,13 @@ import java.util.regex.Pattern;
 
 /** A word, a literal, a symbol or a whole comment of Java source, with its offset in the file. */
 public record Token(String text, int start) {
-    private static final Pattern ANY = Pattern.compile("//.*|(?s:/\\*.*?\\*/|\"\"\".*?(?<!\\\\)\"\"\")"
-        + "|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'\\\\?.'|\\p{javaJavaIdentifierPart}+|[<>=!]=|\\S");
+    /** Skips blanks and tries words first, because most of any source is one of the two. */
+    private static final Pattern NEXT = Pattern.compile("\\G\\s*+(\\p{javaJavaIdentifierPart}+|//.*"
+        + "|(?s:/\\*.*?\\*/|\"\"\".*?(?<!\\\\)\"\"\")|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'\\\\?.'|[<>=!]=|\\S)");
 
     /** Splits a text, which doesn't have to be valid Java. */
     public static List<Token> allIn(String text) {
-        return ANY.matcher(text).results().map(found -> new Token(found.group(), found.start())).toList();
+        return NEXT.matcher(text).results().map(found -> new Token(found.group(1), found.start(1))).toList();
     }
 
     /** Returns the texts of the tokens that aren't comments. They are the same for any formatting. */

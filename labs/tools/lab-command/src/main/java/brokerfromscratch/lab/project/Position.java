@@ -4,6 +4,7 @@ import brokerfromscratch.lab.pieces.JavaFile;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Token;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class Position {
     private final Map<String, List<Piece>> pieces;                          // by path
     private final Set<String> found = new HashSet<>();                      // the project's phrases
     private final Map<String, Set<String>> ofVersion;
+    private final Map<String, Set<String>> ofParagraph = new HashMap<>();
     private final Map<String, Integer> applied = new TreeMap<>();           // how many pieces each file has, by path
     private final Map<Set<String>, Integer> scores = new IdentityHashMap<>();
     private final List<Stop> steps;
@@ -114,7 +116,11 @@ public final class Position {
                 var header = String.join("\n", task.task().signature());
                 text = text.replaceFirst("(?s)(" + Pattern.quote(header) + ").*?\n {4}}", "$1}");
             }
-            return phrasesIn(path, text);
+            var phrases = new HashSet<String>();
+            for (var paragraph : text.split("\n\n")) {              // a piece changes few of them
+                phrases.addAll(ofParagraph.computeIfAbsent(path + paragraph, unknown -> phrasesIn(path, paragraph)));
+            }
+            return phrases;
         });
     }
 

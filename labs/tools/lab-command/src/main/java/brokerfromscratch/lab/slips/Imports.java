@@ -12,13 +12,15 @@ final class Imports {
     private Imports() {}
 
     static List<Finding> compare(Source yours, GuidedWay book, int reached) {
-        var used = namesIn(yours);
         return book.pieces().stream().limit(reached + 1).filter(piece -> piece.file().equals(yours.name()))
-            .reduce((older, newer) -> newer).stream()
-            .flatMap(last -> namesIn(GuidedWay.sourceOf(last, last.after())).values().stream()
-                .filter(name -> used.containsKey(name.word()))
-                .flatMap(name -> compare(name.word(), yours, last.after().imports(), book.authorOf(name)).stream()))
-            .toList();
+            .reduce((older, newer) -> newer).map(last -> compareWith(last, yours, book)).orElse(List.of());
+    }
+
+    private static List<Finding> compareWith(Piece last, Source yours, GuidedWay book) {
+        var used = namesIn(yours);
+        var imports = last.after().imports();
+        return namesIn(GuidedWay.sourceOf(last, last.after())).values().stream().filter(name -> used.containsKey(name.word()))
+            .flatMap(name -> compare(name.word(), yours, imports, book.authorOf(name)).stream()).toList();
     }
 
     private static Optional<Finding> compare(String name, Source source, List<String> imports, Piece piece) {
