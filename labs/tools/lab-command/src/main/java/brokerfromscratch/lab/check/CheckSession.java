@@ -142,18 +142,27 @@ final class CheckSession {
     }
 
     private Optional<Problem> compileChecks(RunnerRequest request, LearnerClasses classes, Path checkClasses) {
-        var ofOwnBroker = Path.of(request.checks(), "ownbroker/checks");       // the learner's own tests are beside this package
-        var source = Files.isDirectory(ofOwnBroker) ? ofOwnBroker : Path.of(request.checks());
-        var wanted = new Compiled(checkClasses, Snapshot.of(List.of(source)), declared);
+        var sources = sourcesOfChecks(Path.of(request.checks()));
+        var wanted = new Compiled(checkClasses, Snapshot.of(sources), declared);
         if (wanted.equals(compiledChecks) && Files.isDirectory(checkClasses)) {
             return Optional.empty();
         }
         compiledChecks = null;
         var libraries = new ArrayList<>(classes.folders(Set.of()));
         libraries.addAll(classPath.all());
-        var errors = compilation.compile(List.of(source), libraries, checkClasses);
+        var errors = compilation.compile(sources, libraries, checkClasses);
         compiledChecks = errors.isEmpty() ? wanted : null;
         return problem(Kind.CHECKS_DO_NOT_COMPILE, errors, request);
+    }
+
+    /** For the small broker, this leaves out the learner's own tests, and the quick tests, which run in another process. */
+    private static List<Path> sourcesOfChecks(Path folder) {
+        var ofOwnBroker = folder.resolve("ownbroker/checks");
+        if (!Files.isDirectory(ofOwnBroker)) {
+            return List.of(folder);
+        }
+        var quickTests = ofOwnBroker.resolve("rules");
+        return MarkedLayer.sourceFiles(ofOwnBroker).stream().filter(file -> !file.startsWith(quickTests)).toList();
     }
 
     private static Optional<Problem> problem(Kind kind, List<Diagnostic<? extends JavaFileObject>> errors,
