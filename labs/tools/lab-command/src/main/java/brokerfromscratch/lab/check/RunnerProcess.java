@@ -86,6 +86,7 @@ public final class RunnerProcess implements AutoCloseable {
         var entries = new ArrayList<>(classPath.thirdParty());
         entries.add(commandJar);
         var command = Processes.java("-Xmx256m", "-XX:-OmitStackTraceInFastThrow",
+            "-XX:ReservedCodeCacheSize=240m",       // as with both JIT compilers; a full cache makes the JVM compile code again
             "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off");
         if (debugPort != 0) {
             command.add("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:" + debugPort);
