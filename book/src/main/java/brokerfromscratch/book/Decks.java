@@ -124,7 +124,7 @@ final class Decks {
         Pictures.copy(Sources.of(root), pictures);
         Trees.copy(root.resolve("slides/pictures"), pictures);
         var printed = new LinkedHashMap<String, String>();
-        try (var press = new PageRenderer(root, pictures, problems)) {
+        try (var press = PageRenderer.forPages(root, pictures, problems)) {
             for (var deck : decks) {
                 try {
                     var slides = Listings.withPrompts(press.deck(root.resolve(deck.file()), checkedText(deck), ATTRIBUTES));

@@ -32,7 +32,7 @@ final class Epub {
         var problems = new Problems();
         var colours = PaperPictures.of(pictures.resolve("picture.css"), "sans-serif", "monospace");
         var draft = work.resolve("draft.epub");
-        try (var press = new PageRenderer(root, pictures, problems)) {
+        try (var press = PageRenderer.forPages(root, pictures, problems)) {
             press.book("epub3", manuscript, ATTRIBUTES, draft, () -> colours.prepare(pictures));
         }
         problems.exitIfAny();

@@ -34,9 +34,9 @@ final class PageRenderer implements AutoCloseable {
     private final ListingCache listings;
     private Path current;
 
-    /** @param work a folder for pictures. Diagrams are written to it; the other pictures must already be there */
-    PageRenderer(Path root, Path work, Problems problems) {
+    private PageRenderer(Path root, Path work, Problems problems) {
         this.root = root;
+        this.current = root;
         this.work = work;
         this.problems = problems;
         this.cloneAddress = CloneAddress.of(root);
@@ -46,6 +46,21 @@ final class PageRenderer implements AutoCloseable {
         var version = asciidoctor.getClass().getPackage().getImplementationVersion();       // its jar contains Rouge
         listings = new ListingCache(work.resolveSibling("listing-cache"), Objects.requireNonNull(version), problems);
         asciidoctor.registerLogHandler(this::log);
+    }
+
+    /** @param work a folder for pictures. Diagrams are written to it; the other pictures must already be there */
+    static PageRenderer forPages(Path root, Path work, Problems problems) {
+        var renderer = new PageRenderer(root, work, problems);
+        renderer.addExtensions();
+        return renderer;
+    }
+
+    /** Returns a renderer without macros and diagrams, which Asciidoctor would set up again for each {@link #listing}. */
+    static PageRenderer forListings(Path root, Path work, Problems problems) {
+        return new PageRenderer(root, work, problems);
+    }
+
+    private void addExtensions() {
         asciidoctor.requireLibrary("asciidoctor-diagram");
         asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks()).treeprocessor(new FileNames(root));
         asciidoctor.javaExtensionRegistry().blockMacro(new TypicalMistakes(root)).blockMacro(new Timetables(root, problems));

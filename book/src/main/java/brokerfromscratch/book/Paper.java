@@ -75,7 +75,7 @@ final class Paper {
         }
 
         var colours = PaperPictures.of(pictures.resolve("picture.css"), "Noto Sans", "M+ 1mn");
-        try (var press = new PageRenderer(root, pictures, problems)) {
+        try (var press = PageRenderer.forPages(root, pictures, problems)) {
             var document = press.book("pdf", manuscript, attributes(), draft, () -> colours.prepare(pictures));
             problems.exitIfAny();
             return pagesOfAnswers(document);

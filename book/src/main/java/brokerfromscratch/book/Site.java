@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Builds the site: {@code Site ROOT TARGET}. */
@@ -56,16 +57,31 @@ final class Site {
         var sources = Sources.of(root);
         var pictures = target.resolve("pictures");
         Pictures.copy(sources, pictures);
-        try (var press = new PageRenderer(root, pictures, problems)) {
-            make(sources, Manuals.read(root), press);
+        var colouring = CompletableFuture.runAsync(() -> colourSolutions(pictures));
+        try (var press = PageRenderer.forPages(root, pictures, problems)) {
+            make(sources, Manuals.read(root), press, colouring);
         }
     }
 
-    private void make(Sources sources, Manuals manuals, PageRenderer press) throws IOException {
+    /**
+     * Fills the {@link ListingCache} while the main thread converts the book, because the brokers' sources are most of the
+     * site's pages. A listing with a problem isn't cached, so the main thread still reports it.
+     */
+    private void colourSolutions(Path pictures) {
+        var files = new LinkedFiles(root);
+        files.folder(Path.of("solutions"));
+        try (var press = PageRenderer.forListings(root, pictures, new Problems())) {
+            files.filePages(press::listing);
+        }
+    }
+
+    private void make(Sources sources, Manuals manuals, PageRenderer press, CompletableFuture<Void> colouring)
+            throws IOException {
         var files = new LinkedFiles(root);
         var printed = printed(press, sources, manuals);
         var links = new Links(sources, printed, files, problems);
         var pages = printed.stream().map(links::resolved).toList();
+        colouring.join();
         var code = files.filePages(press::listing);
         problems.exitIfAny();
 
@@ -73,7 +89,7 @@ final class Site {
         var ofManuals = pages.subList(book.size(), pages.size());
         var site = emptySite();
         var spoilers = Spoilers.read(root);
-        Files.writeString(site.resolve("theme/search-index.js"), SearchIndex.script(
+        var searchIndex = CompletableFuture.supplyAsync(() -> SearchIndex.script(
             book.stream().map(spoilers::removedFrom).toList(), ofManuals.stream().map(spoilers::removedFrom).toList()));
         writeBook(book, new Navigation(sources, book, ofManuals.get(0)), site);
         var navigation = new ManualNavigation(manuals, ofManuals.get(0), files);
@@ -81,6 +97,7 @@ final class Site {
             write(page, navigation.sidebar(page), navigation.wayOn(page), site);
         }
         files.copyTo(site);
+        Files.writeString(site.resolve("theme/search-index.js"), searchIndex.join());
     }
 
     /** Returns the folder of the site, with only the theme in it. */
