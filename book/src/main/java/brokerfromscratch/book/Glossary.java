@@ -3,6 +3,7 @@ package brokerfromscratch.book;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,14 +52,22 @@ record Glossary(Map<String, Term> terms) {
      * @param texts of the volume's pages, by file name
      */
     static String onlyUsedIn(SortedMap<String, String> texts, String page) {
+        var inLowerCase = new HashMap<String, String>();
+        texts.forEach((name, text) -> inLowerCase.put(name, text.toLowerCase(Locale.ROOT)));
         return TERM.matcher(page.replace(NUMBERS, NUMBERS_OF_THIN)).replaceAll(term -> {
-            var mention = Pattern.compile("(?i)\\b" + Pattern.quote(term.group(2)) + "(e?s)?\\b");
             var isOurs = term.group().toLowerCase(Locale.ROOT).contains("our term");
             var users = Stream.concat(
                 texts.keySet().stream().filter(name -> texts.get(name).contains("glossary.adoc#" + term.group(1) + "[")),
-                texts.keySet().stream().filter(name -> !isOurs && mention.matcher(texts.get(name)).find())).toList();
+                texts.keySet().stream().filter(name -> !isOurs && mentions(inLowerCase.get(name), term.group(2)))).toList();
             return users.isEmpty() ? "" : Matcher.quoteReplacement(withChapters(term, users, texts.keySet()));
         }).replaceAll("<<[\\w-]+,([^>]+)>>", "$1");
+    }
+
+    /** Searches from the term's first occurrence, because a pattern is slow to find out that there is none. */
+    private static boolean mentions(String lowerCaseText, String term) {
+        var word = term.toLowerCase(Locale.ROOT);
+        var first = lowerCaseText.indexOf(word);
+        return first >= 0 && Pattern.compile("\\b" + Pattern.quote(word) + "(e?s)?\\b").matcher(lowerCaseText).find(first);
     }
 
     /** Puts this volume's chapters first. If none explains the term, the first one that links or else mentions it stands in. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
@@ -12,9 +13,14 @@ import org.yaml.snakeyaml.Yaml;
 /**
  * Finds the slides that a workshop names, even by the ids of an earlier release.
  *
- * @param formerIds for each deck, the successor of each such id, or null if it has none
+ * @param formerIds    for each deck, the successor of each such id, or null if it has none
+ * @param slidesByDeck those that are read already, by the deck's number
  */
-record SlideFinder(List<Deck> decks, Map<String, Map<String, String>> formerIds) {
+record SlideFinder(List<Deck> decks, Map<String, Map<String, String>> formerIds, Map<String, List<Slide>> slidesByDeck) {
+    SlideFinder(List<Deck> decks, Map<String, Map<String, String>> formerIds) {
+        this(decks, formerIds, new HashMap<>());
+    }
+
     static SlideFinder read(Path root) throws IOException {
         return new SlideFinder(Deck.all(root), new Yaml().load(Files.readString(root.resolve("slides/former-ids.yaml"))));
     }
@@ -29,7 +35,7 @@ record SlideFinder(List<Deck> decks, Map<String, Map<String, String>> formerIds)
         var words = range.split(" *\\.\\. *| +", 3);
         var deck = decks.stream().filter(each -> words.length > 1 && each.number().equals(words[0])).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("`" + range + "` must name a deck and a slide, like `02 moment`"));
-        var slides = deck.slides();
+        var slides = slidesOf(deck);
         var ids = slides.stream().map(Slide::id).toList();
         var ends = List.of(words[1], words[words.length - 1]);
         var former = formerIds.getOrDefault(deck.number(), Map.of());
@@ -51,6 +57,13 @@ record SlideFinder(List<Deck> decks, Map<String, Map<String, String>> formerIds)
             return List.of();
         }
         throw new IllegalArgumentException(unknown);
+    }
+
+    private List<Slide> slidesOf(Deck deck) throws IOException {
+        if (!slidesByDeck.containsKey(deck.number())) {
+            slidesByDeck.put(deck.number(), deck.slides());
+        }
+        return slidesByDeck.get(deck.number());
     }
 
     private List<Slide> successors(Deck deck, List<String> ids, List<String> warnings) throws IOException {

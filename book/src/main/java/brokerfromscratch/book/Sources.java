@@ -119,6 +119,9 @@ record Sources(Path root, Course course) {
      * the lab's chapter, which has the same steps with the same anchors.
      */
     Path pageFor(Path source) {
+        if (!source.startsWith("labs")) {
+            return source;
+        }
         return course.chapters().stream().map(chapter -> chapterAndLab(chapter).toList())
             .filter(pages -> pages.get(1).equals(source) && Files.exists(root.resolve(source).resolveSibling("lab.yaml")))
             .map(pages -> pages.get(0)).findFirst().orElse(source);

@@ -80,8 +80,9 @@ class GuidedWayTest {
 
         PIECES.programAfter(PIECES.all().get(PIECES.all().size() - 1)).forEach((path, source) -> {
             var name = path.replaceFirst(".*/(\\w+)\\.java", "$1");
-            assertThat(text).withFailMessage("%s needs program::%s[] once", ProgramFiles.PAGE, name)
-                .containsOnlyOnce(Html.text(Html.escaped(source)));
+            var code = Html.text(Html.escaped(source));
+            assertThat(text.indexOf(code)).withFailMessage("%s needs program::%s[] once", ProgramFiles.PAGE, name)
+                .isNotNegative().isEqualTo(text.lastIndexOf(code));
             assertThat(html).withFailMessage("%s needs a heading [#%s], and a link to it", ProgramFiles.PAGE, name)
                 .contains("<h3 id=\"" + name + "\"", "<a href=\"#" + name + "\"");
         });
