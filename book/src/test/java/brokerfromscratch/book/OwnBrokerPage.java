@@ -17,10 +17,10 @@ final class OwnBrokerPage {
     private final ProjectOnPage project;
     private final SandboxRepository sandbox;
 
-    OwnBrokerPage(Path root, Path page, Path work) throws IOException {
+    OwnBrokerPage(Path root, Path page, SandboxRepository sandbox) throws IOException {
         this.lab = Integer.parseInt(page.getFileName().toString().substring(0, 2));
         this.project = ProjectOnPage.read(root, page);
-        this.sandbox = SandboxRepository.plainCopyOf(root, work);
+        this.sandbox = sandbox;
     }
 
     static boolean isOne(Path page) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Most of the time goes into starting programs and waiting for brokers. So three threads run transcripts, explorations and lab
- * commands at the same time. The lab commands share a copy of the repository. All begin when the first test does.
+ * Most of the time goes into starting programs and waiting for brokers. So three pages run at the same time, and each page
+ * with lab commands gets its own copy of the repository. All begin when the first test does.
  */
 @DisplayName("What is printed in the book runs")
 @Tag("long")
@@ -39,55 +39,53 @@ class PrintedTest {
     private static final Pattern FAILED =
         Pattern.compile("(?m)^\\| {2}(Error:|Exception |State engine terminated|.* cannot be (invoked|instantiated|referenced))");
 
-    private static ExecutorService forTranscripts;
-    private static Map<Path, Future<List<List<String>>>> transcripts;
-    private static ExecutorService forExplorations;
-    private static Map<Path, Future<String>> explorations;
-    private static ExecutorService forLab;
+    private static ExecutorService forSmallBroker;
+    private static ExecutorService forOthers;
+    private static SandboxRepository fresh;
     private static Map<Path, Future<List<List<String>>>> sessions;
+    private static Map<Path, Future<List<List<String>>>> transcripts;
+    private static Map<Path, Future<String>> explorations;
 
+    /** The slowest kind comes first, so that the threads finish at about the same time. */
     @BeforeAll
     static void begin() throws IOException {
-        forTranscripts = Executors.newSingleThreadExecutor();
-        transcripts = submit(pagesWith(Block.Kind.transcript), forTranscripts,
-            page -> OwnBrokerPage.isOne(page) ? onOwnBroker(page, Block.Kind.transcript)
+        forSmallBroker = Executors.newSingleThreadExecutor();
+        forOthers = Executors.newFixedThreadPool(2);
+        fresh = SandboxRepository.copyOf(ROOT, WORK.resolve("fresh"));
+        sessions = submit(pagesWith(Block.Kind.session), page -> inSandbox(page, Block.Kind.session));
+        transcripts = submit(pagesWith(Block.Kind.transcript),
+            page -> OwnBrokerPage.isOne(page) ? inSandbox(page, Block.Kind.transcript)
                 : new Shell(ROOT, WORK, labOf(page)).answers(exchanges(page, Block.Kind.transcript)));
-        forExplorations = Executors.newSingleThreadExecutor();
-        explorations = submit(explorationFiles(), forExplorations,
+        explorations = submit(explorationFiles(),
             file -> new Shell(ROOT, WORK, labOf(file)).play(Files.readString(ROOT.resolve(file))));
-        forLab = Executors.newSingleThreadExecutor();
-        var sandbox = forLab.submit(() -> SandboxRepository.copyOf(ROOT, WORK.resolve("sandbox"), chosenLabs()));
-        sessions = submit(pagesWith(Block.Kind.session), forLab,
-            page -> OwnBrokerPage.isOne(page) ? onOwnBroker(page, Block.Kind.session)
-                : Terminals.answers(sandbox.get(), blocks(page, Block.Kind.session)));
     }
 
-    private static List<List<String>> onOwnBroker(Path page, Block.Kind kind) throws IOException, InterruptedException {
-        return new OwnBrokerPage(ROOT, page, WORK.resolve("own-" + kind)).answers(blocks(page, kind));
-    }
-
-    private static List<String> chosenLabs() throws IOException {
-        return explorationFiles().filter(file -> ONLY.matcher(Sources.slashes(file)).find())
-            .filter(file -> Files.exists(ROOT.resolve(file).resolveSibling("lab.yaml")))
-            .map(file -> file.getName(1).toString().substring(0, 2)).toList();
+    private static List<List<String>> inSandbox(Path page, Block.Kind kind) throws IOException, InterruptedException {
+        var sandbox = fresh.copyTo(WORK.resolve(Thread.currentThread().getName()));
+        return OwnBrokerPage.isOne(page) ? new OwnBrokerPage(ROOT, page, sandbox).answers(blocks(page, kind))
+            : Terminals.answers(sandbox, blocks(page, kind));
     }
 
     @AfterAll
     static void end() {
-        forTranscripts.shutdownNow();
-        forExplorations.shutdownNow();
-        forLab.shutdownNow();
+        forSmallBroker.shutdownNow();
+        forOthers.shutdownNow();
     }
 
     private interface Run<T> {
         T of(Path file) throws Exception;
     }
 
-    private static <T> Map<Path, Future<T>> submit(Stream<Path> files, ExecutorService executor, Run<T> run) {
+    private static <T> Map<Path, Future<T>> submit(Stream<Path> files, Run<T> run) {
         var results = new LinkedHashMap<Path, Future<T>>();
         files.filter(file -> ONLY.matcher(Sources.slashes(file)).find())
-            .forEach(file -> results.put(file, executor.submit(() -> run.of(file))));
+            .forEach(file -> results.put(file, executorFor(file).submit(() -> run.of(file))));
         return results;
+    }
+
+    /** The small broker's pages take turns, because its elections have short timeouts. */
+    private static ExecutorService executorFor(Path file) {
+        return OwnBrokerPage.isOne(file) ? forSmallBroker : forOthers;
     }
 
     private static List<Block.Exchange> exchanges(Path page, Block.Kind kind) throws IOException {

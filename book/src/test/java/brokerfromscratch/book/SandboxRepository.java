@@ -1,6 +1,9 @@
 package brokerfromscratch.book;
 
 import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Course;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -11,7 +14,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A copy of the repository with fresh starters, for the {@code lab} commands that a page prints. So they show what a new reader
@@ -19,7 +21,8 @@ import java.util.stream.Stream;
  */
 final class SandboxRepository {
     private static final Set<String> LEFT_OUT = Set.of(".git", ".lab", ".idea", "classes", "test-classes",
-        "surefire-reports", "site", "generated-sources", "generated-test-sources", "maven-status", "maven-archiver");
+        "surefire-reports", "failsafe-reports", "surefire", "site", "generated-sources", "generated-test-sources",
+        "maven-status", "maven-archiver");
 
     private final Path original;
     private final Path root;
@@ -30,12 +33,12 @@ final class SandboxRepository {
         this.root = root;
     }
 
-    /** @param labs the numbers of the labs that get fresh starters; all if it is empty */
-    static SandboxRepository copyOf(Path repository, Path into, List<String> labs) throws IOException, InterruptedException {
+    static SandboxRepository copyOf(Path repository, Path into) throws IOException {
         var sandbox = plainCopyOf(repository, into);
-        var starters = sandbox.lab(Stream.concat(Stream.of("author", "starters"), labs.stream()).toList());
-        if (starters.exitCode() != 0) {
-            throw new IllegalStateException("lab author starters: " + String.join("\n", starters.output()));
+        for (var lab : Course.of(new Repository(into)).layerLabs()) {
+            if (lab.exists()) {
+                Folders.fill(lab.sourceRoot(), lab.starters().texts());
+            }
         }
         return sandbox;
     }
@@ -48,6 +51,11 @@ final class SandboxRepository {
         }
         Files.createDirectories(into.resolve("target/lab"));
         return new SandboxRepository(repository, into);
+    }
+
+    /** Returns another sandbox with the same files. */
+    SandboxRepository copyTo(Path into) throws IOException {
+        return new SandboxRepository(original, plainCopyOf(root, into).root);
     }
 
     /** Replaces the sources of the learner's small broker with these texts, by path. */
@@ -108,10 +116,7 @@ final class SandboxRepository {
         if (hasKafkasTools) {
             return;
         }
-        var download = new SandboxRepository(original, original).lab(List.of("kafka", "--yes", "topics", "--version"));
-        if (download.exitCode() != 0) {
-            throw new IllegalStateException("lab kafka: " + String.join("\n", download.output()));
-        }
+        downloadKafkasTools(original);
         try (var folders = Files.newDirectoryStream(original.resolve("target/lab"), "kafka-*")) {
             for (var folder : folders) {
                 copy(folder, root.resolve("target/lab").resolve(folder.getFileName()));
@@ -120,7 +125,14 @@ final class SandboxRepository {
         hasKafkasTools = true;
     }
 
-    /** Deletes the topics that an earlier page has left in {@code lab run --brokers 3}. */
+    private static synchronized void downloadKafkasTools(Path repository) throws IOException, InterruptedException {
+        var download = new SandboxRepository(repository, repository).lab(List.of("kafka", "--yes", "topics", "--version"));
+        if (download.exitCode() != 0) {
+            throw new IllegalStateException("lab kafka: " + String.join("\n", download.output()));
+        }
+    }
+
+    /** Deletes the topics that an earlier session has left in {@code lab run --brokers 3}. */
     void deleteCluster() throws IOException {
         Trees.delete(root.resolve("target/cluster"));
     }

@@ -1,5 +1,7 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.check.Layers;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +25,7 @@ import jdk.jshell.tool.JavaShellToolBuilder;
 /** The JDK's JShell as {@code lab jshell NN --finished} starts it; it is typed into, and all it says is read. */
 final class Shell {
     private static final String PROMPT = "jshell> ";
-    private static final Pattern NOT_NEEDED = Pattern.compile("(jruby|asciidoctor|slf4j|kafka-clients).*");
+    private static final Pattern IN_THE_BROKER = Pattern.compile("(slf4j|kafka-clients).*");
     /** The status line of a wait, and the blanks that erase it on a terminal. */
     private static final Pattern ERASED = Pattern.compile("\\d+ s: waiting for .*\r +\r");
 
@@ -44,7 +46,7 @@ final class Shell {
             }
         }
         var broker = root.resolve("mini-broker/target/mini-broker.jar");
-        options = new ArrayList<>(List.of("--class-path", classPath(broker), "--feedback", "normal"));
+        options = new ArrayList<>(List.of("--class-path", classPath(root, broker), "--feedback", "normal"));
         options.addAll(startup);
         options.addAll(List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC",
             "-R-XX:SharedArchiveFile=" + broker.resolveSibling("mini-broker.jsa"), "-R-Xlog:disable",
@@ -52,13 +54,12 @@ final class Shell {
     }
 
     /**
-     * Begins with the broker's jar, so that each shell can load the broker and Kafka's clients from the class archive. Surefire
-     * may hide the rest in a jar of its own.
+     * Begins with the broker's jar, so that each shell can load the broker and Kafka's clients from the class archive. The rest
+     * is what a reader gets, without the book's own libraries: JShell indexes every jar again for each snippet.
      */
-    private static String classPath(Path broker) {
-        var all = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")).split(File.pathSeparator);
-        return Stream.concat(Stream.of(broker), Stream.of(all).map(Path::of))
-            .filter(jar -> !NOT_NEEDED.matcher(jar.getFileName().toString()).matches())
+    private static String classPath(Path root, Path broker) {
+        return Stream.concat(Stream.of(broker), Layers.classPath(new Repository(root)).stream())
+            .filter(jar -> !IN_THE_BROKER.matcher(jar.getFileName().toString()).matches())
             .map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
