@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -57,21 +59,21 @@ public final class VerifyCommand implements AuthorTool {
         if (textsOnly) {
             all.forEach(places -> verify(places, job -> null));
         } else {
+            var waiting = new ConcurrentLinkedQueue<>(all);
+            waiting.removeIf(places -> rest && places.lab().folder().startsWith("02-"));
             IntStream.range(0, Math.min(THREADS, all.size()))
-                .mapToObj(first -> CompletableFuture.runAsync(() -> verify(all, first, repository)))
+                .mapToObj(thread -> CompletableFuture.runAsync(() -> verifyEach(waiting, repository)))
                 .toList().forEach(CompletableFuture::join);
             verifyTogether(all, repository);
         }
         return wrong.get() == 0 ? 0 : 1;
     }
 
-    /** Every second lab. Much of the time is spent waiting, so two processes are faster than one. */
-    private void verify(List<LabPlaces> all, int first, Repository repository) {
+    /** Takes labs until none is left. Much of the time is spent waiting, so two processes are faster than one. */
+    private void verifyEach(Queue<LabPlaces> waiting, Repository repository) {
         try (var engine = CheckEngine.open(repository)) {
-            for (int i = first; i < all.size(); i += THREADS) {
-                if (!rest || !all.get(i).lab().folder().startsWith("02-")) {
-                    verify(all.get(i), engine::check);
-                }
+            for (var places = waiting.poll(); places != null; places = waiting.poll()) {
+                verify(places, engine::check);
             }
         }
     }
