@@ -13,8 +13,33 @@
   <name>labs/tools/style-rules</name>
   <description>The house rules that Checkstyle can check, once for all sources of the repository</description>
 
+  <properties>
+    <skip.phase>initialize</skip.phase>
+  </properties>
+
   <build>
     <plugins>
+      <!-- Checkstyle is too slow for a plain `mvn verify`. It runs if -pl names this module, and in the long command. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>skip-unless-selected</id>
+            <phase>${skip.phase}</phase>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>checkstyle.skip</name>
+              <value>-pl ${session.request.selectedProjects}</value>
+              <regex>-pl \[]</regex>
+              <replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>properties-maven-plugin</artifactId>
@@ -63,4 +88,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>long</id>
+      <properties>
+        <skip.phase>none</skip.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @DisplayName("Grading a class")
+@Tag("long")
 class GradeTest {
     private static final long LIMIT_MS = 2_000;
     private static final Terminal TERMINAL = Terminal.into(new PrintStream(new ByteArrayOutputStream(), true, UTF_8));
@@ -58,7 +59,6 @@ class GradeTest {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("gives no points for finished code that stands in for a deleted file, or that lab start has filled in")
     void finishedCode() throws IOException {
         assertThat(row("deleted")).contains(",1,3,1,0,0,", "graded as not written: Step2.java");
@@ -66,7 +66,6 @@ class GradeTest {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("continues after an empty file, and with the step after an endless loop")
     void continues() throws IOException {
         assertThat(row("empty.zip")).contains("not graded", "the file is empty");
@@ -74,7 +73,6 @@ class GradeTest {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("shows a name as text, not as a formula or as HTML")
     void text() throws IOException {
         assertThat(row("twice.zip")).startsWith("\"'=<b>\"\"A\"\"\",");
@@ -82,7 +80,6 @@ class GradeTest {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("runs only new sources the next time, and does not take a busy computer for zero points")
     void resumes() throws Exception {
         var before = row("endless");
@@ -96,7 +93,6 @@ class GradeTest {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("rejects an instructor's check that would not run")
     void unusedCheck() throws IOException {
         small.write("unused/ExtraTest.java", SmallClass.check("ExtraTest", 1, 1));
