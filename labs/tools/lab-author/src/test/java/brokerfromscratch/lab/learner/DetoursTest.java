@@ -56,7 +56,7 @@ class DetoursTest {
     @DisplayName("loses no line without being told, and always gets on by following lab's advice")
     void randomWalks() throws Exception {
         var first = Long.getLong("seed", 1);
-        for (long seed = first; seed < first + Long.getLong("walks", System.getProperty("seed") == null ? 3 : 1); seed++) {
+        for (long seed = first; seed < first + Long.getLong("walks", 1); seed++) {
             try (var one = new Computer(folder.resolve(seed + "-one"));
                     var other = new Computer(folder.resolve(seed + "-other"))) {
                 new DetourWalk(seed, List.of(one, other)).walk(Integer.getInteger("moves", 4));

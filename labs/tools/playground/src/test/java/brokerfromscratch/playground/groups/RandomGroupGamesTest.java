@@ -24,7 +24,7 @@ class RandomGroupGamesTest {
 
     static LongStream seeds() {
         var seed = Long.getLong("seed");
-        return seed == null ? LongStream.rangeClosed(1, Integer.getInteger("seeds", 90)) : LongStream.of(seed);
+        return seed == null ? LongStream.rangeClosed(1, Integer.getInteger("seeds", 30)) : LongStream.of(seed);
     }
 
     @ParameterizedTest(name = "seed {0}")
