@@ -792,18 +792,14 @@
         <groups/>
       </properties>
     </profile>
-    <!-- -Pgenerate: only the tests that compare a generated file, and each writes its file first. The book's profile of this
-         name puts the book last, because its pages show the other files. -->
+    <!-- -Pgenerate: only the tests that compare a generated file, and each writes its file first. A module names its own
+         in a profile of this name, one per execution, so that a missing one fails the build. The book comes last, because
+         its pages show the other files. -->
     <profile>
       <id>generate</id>
       <properties>
-        <test>SettingsPageTest#agrees, RequestsPageTest, replication/MovingPictureTest, EverGivenTest, CommandsPageTest,
-          ProtocolPageTest#generated</test>
-        <it.test>CodeHostTest#current</it.test>
+        <maven.test.skip>true</maven.test.skip>
         <excludedGroups/>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
       <build>
         <pluginManagement>

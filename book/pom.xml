@@ -17,6 +17,7 @@
     <book.update>no</book.update>
     <!-- true in the profiles in which `testkit` has made the Javadoc before -->
     <book.javadoc>false</book.javadoc>
+    <site.skip>false</site.skip>
   </properties>
 
   <dependencies>
@@ -190,6 +191,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${site.skip}</skip>
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <!-- a short life: half the time of the default -->
@@ -406,13 +408,6 @@
           <name>book.only</name>
         </property>
       </activation>
-      <dependencies>
-        <dependency>
-          <groupId>brokerfromscratch</groupId>
-          <artifactId>author</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
       <properties>
         <skipTests>false</skipTests>
         <it.test>PrintedTest</it.test>
@@ -431,14 +426,17 @@
         </dependency>
       </dependencies>
       <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <it.test>CodeHostTest#current</it.test>
         <book.update>true</book.update>
+        <site.skip>true</site.skip>
       </properties>
     </profile>
     <!-- The linter and the type checker for the player. Only they need Node.js; npx keeps them outside of the repository. -->
     <profile>
       <id>long</id>
       <dependencies>
-        <!-- makes the starters for the pages; only here, so that the regular build of the book need not wait for it -->
+        <!-- only so that its slow tests are over before the pages start their brokers -->
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>author</artifactId>

@@ -156,4 +156,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- see the parent's profile of this name -->
+    <profile>
+      <id>generate</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <test>SettingsPageTest#agrees</test>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>requests-page</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <test>RequestsPageTest</test>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

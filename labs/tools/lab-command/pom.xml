@@ -117,5 +117,13 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- see the parent's profile of this name -->
+    <profile>
+      <id>generate</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <test>EverGivenTest</test>
+      </properties>
+    </profile>
   </profiles>
 </project>

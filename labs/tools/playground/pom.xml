@@ -31,4 +31,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- see the parent's profile of this name -->
+    <profile>
+      <id>generate</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <test>replication/MovingPictureTest</test>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ class CodeHostTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final String STALE = "stale files; run: mvn verify -Pgenerate";
     private static final Map<Path, Page> CONVERTED = new TreeMap<>();
+    private static final Map<Path, Set<String>> ANCHORS = new TreeMap<>();
 
     private static Asciidoctor asciidoctor;
 
@@ -151,15 +153,16 @@ class CodeHostTest {
     /** Returns the right text for each file that has another one. The text is empty if the file is no longer needed. */
     private static Map<Path, String> corrections(boolean readsEditableFiles) throws IOException {
         var sources = Sources.of(ROOT);
-        var pictures = new HostedPictures(sources);
-        var hosted = new HostedPage(sources, new HostedListings(ROOT, asciidoctor, readsEditableFiles),
-            new HostedMacros(sources, pictures), pictures);
         var right = new TreeMap<Path, String>();
         filesBelow(HostedPictures.GENERATED, ".svg").forEach(file -> right.put(file, ""));
-        for (var page : pages()) {
-            right.put(page, hosted.updated(page, text(page)));
+        try (var pictures = new HostedPictures(sources)) {
+            var hosted = new HostedPage(sources, new HostedListings(ROOT, asciidoctor, readsEditableFiles),
+                new HostedMacros(sources, pictures), pictures);
+            for (var page : pages()) {
+                right.put(page, hosted.updated(page, text(page)));
+            }
+            right.putAll(pictures.files());
         }
-        right.putAll(pictures.files());
         for (var file : List.copyOf(right.keySet())) {
             right.remove(file, text(file));
         }
@@ -182,7 +185,10 @@ class CodeHostTest {
             return false;
         }
         var namesAnAnchor = parts.length > 1 && file.toString().endsWith(".adoc");
-        return !namesAnAnchor || converted(file).anchors().contains(parts[1]);
+        if (namesAnAnchor && !ANCHORS.containsKey(file)) {
+            ANCHORS.put(file, converted(file).anchors());
+        }
+        return !namesAnAnchor || ANCHORS.get(file).contains(parts[1]);
     }
 
     /** Converts a page as GitHub does: in secure mode, and without our extensions. */

@@ -14,7 +14,7 @@ import java.util.zip.CRC32;
  * Collects the pictures as a code host needs them. It shows them with {@code <img>}, which loads no style sheet, so each one
  * carries the rules that it uses, a size, and a white background that keeps it readable on a dark page.
  */
-final class HostedPictures {
+final class HostedPictures implements AutoCloseable {
     /** Holds the diagrams and the stills, which only stand-ins show. */
     static final Path GENERATED = Pictures.FOLDER.resolve("generated");
 
@@ -25,6 +25,8 @@ final class HostedPictures {
     private final Path root;
     private final PaperPictures colours;
     private final Map<Path, String> files = new TreeMap<>();
+    private final Problems problems = new Problems();
+    private PageRenderer renderer;                  // null until a diagram has to be drawn
 
     HostedPictures(Sources sources) throws IOException {
         root = sources.root();
@@ -44,8 +46,8 @@ final class HostedPictures {
     }
 
     /**
-     * Adds a diagram, and returns its name for {@code image::}. Its layout depends on the machine's fonts, so we take the site's
-     * drawing only when the source has changed.
+     * Adds a diagram, and returns its name for {@code image::}. Its layout depends on the machine's fonts, so we draw it
+     * again only when the source has changed.
      */
     String diagram(String name, String source) throws IOException {
         var checksum = new CRC32();
@@ -55,10 +57,29 @@ final class HostedPictures {
         if (Files.exists(root.resolve(file)) && read(file).endsWith(mark)) {
             return add(name, read(file));
         }
-        var drawn = Diagrams.inTheColoursOfThePage(read(Path.of("book/target/pictures", name + ".svg")))
-            .replaceFirst(" style=\"max-width:\\w+\"", "");
+        var drawn = Diagrams.inTheColoursOfThePage(draw(name, source)).replaceFirst(" style=\"max-width:\\w+\"", "");
         var halo = ".picture .message text { stroke: #fff; stroke-width: 4px; paint-order: stroke; }";
         return add(name, styled(colours.withValues(drawn), colours.rules() + halo).strip() + "\n" + mark);
+    }
+
+    private String draw(String name, String source) throws IOException {
+        var work = Files.createDirectories(root.resolve("book/target/hosted-diagrams"));
+        if (renderer == null) {
+            renderer = PageRenderer.forPages(root, work, problems);
+        }
+        var block = "[plantuml,target=%s,format=svg]\n....\n%s\n....\n".formatted(name, source.strip());
+        renderer.page(Files.writeString(work.resolve(name + ".adoc"), block));
+        if (!problems.all().isEmpty()) {
+            throw new IllegalArgumentException("the diagram " + name + " cannot be drawn: " + problems.all());
+        }
+        return read(work.resolve(name + ".svg"));
+    }
+
+    @Override
+    public void close() {
+        if (renderer != null) {
+            renderer.close();
+        }
     }
 
     private String add(String name, String svg) {
