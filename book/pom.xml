@@ -18,6 +18,8 @@
     <!-- true in the profiles in which `testkit` has made the Javadoc before -->
     <book.javadoc>false</book.javadoc>
     <site.skip>false</site.skip>
+    <!-- the regular tests only read, and no other module is left to use the second core -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -449,6 +451,7 @@
       </dependencies>
       <properties>
         <book.javadoc>true</book.javadoc>
+        <forkCount>1</forkCount>
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
           labs/tools/web-console/src/main/resources/page/queues.js
           labs/tools/web-console/src/main/resources/page/graphs.js

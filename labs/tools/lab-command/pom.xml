@@ -117,6 +117,13 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- All remaining modules wait for these tests. Each class has temporary folders of its own. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <forkCount>2</forkCount>
+      </properties>
+    </profile>
     <!-- see the parent's profile of this name -->
     <profile>
       <id>generate</id>
