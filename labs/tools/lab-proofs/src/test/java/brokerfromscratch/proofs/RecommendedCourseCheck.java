@@ -75,13 +75,13 @@ class RecommendedCourseCheck {
     }
 
     @Test
-    @DisplayName("our finished broker passes the quick tests of all tasks")
+    @DisplayName("our finished broker passes the quick tests of all tasks and of the given code")
     void ourAnswers() throws IOException {
         var repository = new Repository(root);
         try (var tests = new RulesRun(repository, Course.of(repository).lab("38").check(), () -> OURS)) {
-            var report = tests.ofTasks(root.resolve(FINISHED + "/src/main/java"), OURS.tasks());
+            var report = tests.ofAllLabs(root.resolve(FINISHED + "/src/main/java"));
 
-            assertThat(report.verdicts()).as("%s", String.join("\n", report.lines())).hasSameSizeAs(OURS.tasks())
+            assertThat(report.verdicts()).as("%s", String.join("\n", report.lines())).hasSizeGreaterThan(OURS.tasks().size())
                 .extracting(Verdict::kind).containsOnly(Verdict.Kind.PASSED);
         }
     }

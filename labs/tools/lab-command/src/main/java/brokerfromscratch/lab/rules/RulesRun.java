@@ -67,6 +67,14 @@ public final class RulesRun implements AutoCloseable {
         return test(problem, List.of(work.resolve("classes")), isOfPrintedCode, tasks);
     }
 
+    /** Runs all tests of all labs, and compiles the program only once. */
+    public RulesReport ofAllLabs(Path sources) throws IOException {
+        var problem = compile(sources);
+        var tasks = pieces.get().tasks();
+        Predicate<QuickTest> isOfPrintedCode = test -> tasks.stream().map(Piece::id).noneMatch(test.tags()::contains);
+        return test(problem, List.of(work.resolve("classes")), isOfPrintedCode, tasks);
+    }
+
     /** Runs the tests of these tasks, which may be from several labs. */
     public RulesReport ofTasks(Path sources, List<Piece> tasks) throws IOException {
         return test(compile(sources), List.of(work.resolve("classes")), test -> false, tasks);
