@@ -3,10 +3,6 @@ package ownbroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,24 +19,24 @@ class ReplicationTest {
     @CsvSource({"11111133, 11111133, 1", "11111133, 11111, 4", "11111133, 1111112222, 3", "11111133, '', 9"})
     @DisplayName("sends only its empty entry, and those that the follower lacks")
     void sendsLittle(String ofLeader, String ofFollower, int expected) throws IOException {
-        var copy = journalOf(ofFollower);
-        var leader = new Replication(journalOf(ofLeader), state, 3);
+        var copy = Journals.of(ofFollower);
+        var leader = new Replication(Journals.of(ofLeader), state, 3);
 
         var sent = leadInTerm4(leader, new Replication(copy, state, 3));
 
         assertThat(sent).isEqualTo(expected);
-        assertThat(termsOf(copy)).isEqualTo(ofLeader + "4");
+        assertThat(Journals.termsOf(copy)).isEqualTo(ofLeader + "4");
         assertThat(leader.hasCommittedIn(4)).isTrue();
     }
 
     @Test
     @DisplayName("gets past an entry that cannot be applied")
     void failingEntry() throws IOException {
-        var journal = journalOf("1");
+        var journal = Journals.of("1");
         journal.append(new Entry(1, new byte[] {1, 2, 3}));
         var leader = new Replication(journal, state, 3);
 
-        leadInTerm4(leader, new Replication(journalOf("1"), state, 3));
+        leadInTerm4(leader, new Replication(Journals.of("1"), state, 3));
 
         assertThat(leader.committed()).isEqualTo(3);
     }
@@ -61,16 +57,5 @@ class ReplicationTest {
             }
             return sent;
         }
-    }
-
-    /** A journal stays open until its process ends, so JUnit could not delete its folder on Windows. */
-    private static Journal journalOf(String terms) throws IOException {
-        var journal = new Journal(Files.createTempDirectory(Path.of("target"), "journal"), true);
-        terms.chars().forEach(term -> journal.append(new Entry(term - '0', new byte[0])));
-        return journal;
-    }
-
-    private static String termsOf(Journal journal) {
-        return IntStream.range(0, journal.size()).mapToObj(index -> "" + journal.termAt(index)).collect(Collectors.joining());
     }
 }

@@ -3,6 +3,7 @@ package ownbroker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static ownbroker.Journals.folderWith;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,15 +107,5 @@ class WrittenAloneTest {
             assertThat(nodes.output(1)).contains("the leader lacks entries that a single broker wrote", "Keep the other");
             assertThat(journal).hasSameBinaryContentAs(RELEASED);
         }
-    }
-
-    /** A journal keeps its file open and locked. So this returns a copy, and JUnit couldn't delete the folders on Windows. */
-    private static Path folderWith(String terms) throws IOException {
-        var original = Files.createTempDirectory(Path.of("target"), "journal");
-        var journal = new Journal(original);
-        terms.chars().forEach(term -> journal.append(new Entry(term - '0', new byte[1])));
-        var copy = Files.createDirectory(original.resolve("copy"));
-        Files.write(copy.resolve("journal"), Files.readAllBytes(original.resolve("journal")));
-        return copy;
     }
 }
