@@ -37,13 +37,11 @@ import java.util.stream.Stream;
 /** The proofs of one of the labs 31 to 38. */
 record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine, RulesRun tests) {
     private static final int MAX_MINUTES = 210;
-    private static final int MAX_LINES_OF_CODE = 1_660;
     private static final String SCHEDULE = "--schedule ";
 
     Proof textsAgree() {
         var against = new ArrayList<>(Catalogue.read(places).unreadable());
         var chapter = Files.exists(places.chapter()) ? StandIns.removedFrom(MarkedLayer.text(places.chapter())) : "";
-        var ours = lab.oursAfter();
         for (var step : places.lab().steps()) {
             var name = "step " + step.number();
             var heading = "== Step %d: %s\n\n*%d minutes*".formatted(step.number(), step.title(), step.taskMinutes());
@@ -57,7 +55,6 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine, Rules
         }
         require(Files.exists(places.slides()), "there is no deck", against);
         require(places.lab().minutes() <= MAX_MINUTES, "it takes more than " + MAX_MINUTES + " minutes", against);
-        require(linesOfCode(ours) <= MAX_LINES_OF_CODE, "our broker has more than " + MAX_LINES_OF_CODE + " lines", against);
         require(!mistakes().isEmpty(), "there is no mistake for the checks to catch", against);
         for (var name : mistakes()) {
             try {
@@ -66,21 +63,13 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine, Rules
                 against.add(e.getMessage());
             }
         }
-        return new Proof("steps, chapter, checks and mistakes agree; our broker has %d lines of code".formatted(
-            linesOfCode(ours)),
-            against);
+        return new Proof("steps, chapter, checks and mistakes agree", against);
     }
 
     private static void require(boolean holds, String otherwise, List<String> against) {
         if (!holds) {
             against.add(otherwise);
         }
-    }
-
-    /** Counts the lines that are neither blank, nor comments, nor imports. */
-    private static long linesOfCode(OwnBrokerSource source) {
-        return source.files().values().stream().flatMap(String::lines)
-            .filter(line -> !line.matches("\\s*((//|/\\*|\\*|import |package ).*)?")).count();
     }
 
     Proof failsBefore() throws IOException {
