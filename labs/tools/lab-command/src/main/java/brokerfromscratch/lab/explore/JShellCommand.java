@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     "With a lab number, it uses your code as soon as it compiles, even while a step is red.",
     "With a lab from 31 to 38, it starts an empty small broker built from your code, and the commands connect to it. "
         + "It also has your word count from lab 12.",
-    "It can also read from a pipe: cat labs/02-segments/explore.jsh | ./lab jshell 02"})
+    "Use --script to run a file. A pipe works, too, but JShell then drops an unfinished last line without an error."})
 public final class JShellCommand implements Callable<Integer> {
     private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
     private static final String WORD_COUNT = "12";
@@ -45,7 +45,7 @@ public final class JShellCommand implements Callable<Integer> {
     private Integer brokers;
 
     @Option(names = "--script", paramLabel = "FILE",
-        description = "Run this file, show JShell's output, and exit. The exit code is 1 if a line failed.")
+        description = "Run this file, show JShell's output, and exit. The exit code is 1 if a line failed or is incomplete.")
     private Path script;
 
     @Override

@@ -1,5 +1,8 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.lab.EditorText;
+import brokerfromscratch.lab.pieces.Token;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +11,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import jdk.jshell.tool.JavaShellToolBuilder;
 
@@ -17,20 +23,57 @@ import jdk.jshell.tool.JavaShellToolBuilder;
  */
 record Script(Path file) {
     /** JShell's own messages begin with a bar. */
-    private static final Pattern FAILED = Pattern.compile("(?m)^\\| {2}(Error:|Exception |Unresolved|State engine terminated)");
+    private static final Pattern FAILED = Pattern.compile("(?m)^\\| {2}(Error:|Exception |Unresolved|State engine terminated"
+        + "|attempted to |Invalid command|Command: .* is ambiguous|File '|Incomplete input)");
+    /** The prompt for a snippet's next line. The second one belongs to the feedback mode "silent". */
+    private static final Pattern CONTINUATION = Pattern.compile("^( *\\.\\.\\.>|>>)");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\n]]");
 
-    /** Prints each line and JShell's response. Returns true if no line has failed. */
+    /** Prints each line and JShell's response. Returns true if all lines have run, up to any {@code /exit}, and none failed. */
     boolean play(PrintStream terminal, List<String> options) throws Exception {
-        var said = new ByteArrayOutputStream();
-        var both = new PrintStream(new Both(terminal, said), true, StandardCharsets.UTF_8);
-        try (var lines = Files.newInputStream(file)) {
-            JavaShellToolBuilder.builder()
-                .in(lines, InputStream.nullInputStream())
-                .out(both, terminal, terminal)           // JShell's messages, the input, and the output of the snippets
-                .err(both)
-                .start(options.toArray(String[]::new));
+        var keys = keys();
+        var messages = new ByteArrayOutputStream();
+        var echo = new ByteArrayOutputStream();
+        var toMessages = copying(terminal, messages);
+        JavaShellToolBuilder.builder()
+            .locale(Locale.ROOT)                                    // FAILED knows only the English messages
+            .in(new ByteArrayInputStream(keys.getBytes(StandardCharsets.UTF_8)), InputStream.nullInputStream())
+            .out(toMessages, copying(terminal, echo), terminal)     // the last one gets the output of the snippets
+            .err(toMessages)
+            .start(options.toArray(String[]::new));
+        var unfinished = unfinishedLines(echo.toString(StandardCharsets.UTF_8));
+        if (unfinished > 0) {
+            terminal.printf("%n%s:%s: the code from here on is incomplete, so not all of it has run.%n"
+                + "Is a bracket, a comment or a text block still open?%n", file, keys.lines().count() - unfinished + 1);
+            return false;
         }
-        return !FAILED.matcher(said.toString(StandardCharsets.UTF_8)).find();
+        return !FAILED.matcher(messages.toString(StandardCharsets.UTF_8)).find();
+    }
+
+    /**
+     * Returns the keys that type this file, with Enter after each line. JShell takes a control character for an editing key: a
+     * tab completes a name, for example. So these become escapes inside a literal, and blanks elsewhere.
+     */
+    String keys() throws IOException {
+        var text = EditorText.decoded(Files.readAllBytes(file));
+        var literals = Token.allIn(text).stream().filter(token -> token.text().matches("(?s)[\"'].+")).toList();
+        var keys = CONTROL_CHARACTER.matcher(text).replaceAll(found -> {
+            var isInLiteral = literals.stream().anyMatch(each -> each.start() < found.start() && found.start() < each.end());
+            return isInLiteral ? "\\\\u%04x".formatted((int) found.group().charAt(0)) : "    ";
+        });
+        return keys.isEmpty() || keys.endsWith("\n") ? keys : keys + "\n";
+    }
+
+    /** JShell drops a snippet that is incomplete at the end of its input. It has asked for more after each of those lines. */
+    private static long unfinishedLines(String echo) {
+        var backwards = new ArrayList<>(echo.stripTrailing().lines().toList());
+        Collections.reverse(backwards);
+        var endsAtPrompt = !backwards.isEmpty() && CONTINUATION.matcher(backwards.get(0)).matches();
+        return endsAtPrompt ? backwards.stream().takeWhile(CONTINUATION.asPredicate()).count() : 0;
+    }
+
+    private static PrintStream copying(PrintStream terminal, OutputStream copy) {
+        return new PrintStream(new Both(terminal, copy), true, StandardCharsets.UTF_8);
     }
 
     private static final class Both extends OutputStream {

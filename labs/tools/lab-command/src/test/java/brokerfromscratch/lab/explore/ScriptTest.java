@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +13,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("long")
 @DisplayName("A script for JShell")
 class ScriptTest {
     @TempDir
@@ -22,17 +24,38 @@ class ScriptTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
     @Test
+    @Tag("long")
     @DisplayName("is played line by line, and shown as if somebody had typed it")
     void played() throws Exception {
-        assertThat(play("int x = 3\n// a comment\nSystem.out.println(\"|  Error: said by the script, \" + x)\n")).isTrue();
-        assertThat(text()).contains("x ==> 3", "|  Error: said by the script, 3");
+        assertThat(play("int x = 3\n// a comment\nSystem.out.println(\"|  Error: said by the script, \" + x)\n"
+            + "int y =\n\t'\t'")).isTrue();
+        assertThat(text()).contains("x ==> 3", "|  Error: said by the script, 3", "y ==> 9");
     }
 
     @Test
+    @Tag("long")
     @DisplayName("has failed if one of its lines was refused, or threw")
     void failed() throws Exception {
         assertThat(play("int x = \"three\"\n")).isFalse();
         assertThat(play("int y = 1 / 0\n")).isFalse();
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("has failed if an open brace swallows its last lines, but not if they follow /exit")
+    void incomplete() throws Exception {
+        assertThat(play("// a comment\nif (true) {\n\nint x = 3;\n")).isFalse();
+        assertThat(text()).contains("script.jsh:2: ");
+        assertThat(play("/exit (1 -\n1)\nif (true) {\n")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+    @DisplayName("is typed alike in any encoding, with tabs, with Windows' line ends, and without the last one")
+    void saved(String encoding) throws Exception {
+        var file = Files.writeString(folder.resolve("script.jsh"), "var a =\r\n\t\"caf\u00e9\t\"", Charset.forName(encoding));
+
+        assertThat(new Script(file).keys()).isEqualTo("var a =\n    \"caf\u00e9\\u0009\"\n");
     }
 
     private boolean play(String lines) throws Exception {
