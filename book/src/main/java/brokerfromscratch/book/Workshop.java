@@ -9,10 +9,8 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
@@ -21,7 +19,7 @@ import org.yaml.snakeyaml.error.YAMLException;
  *
  * @param minutes  the length of the day without lunch. At least a tenth of it should be spare
  * @param lessons  what the last slide asks the room to remember
- * @param warnings about faults that a change to our slides can cause, and that therefore don't stop an instructor's deck
+ * @param warnings about slips in the file and slides that have changed, each with its line. They don't stop the deck
  */
 record Workshop(String name, String title, String kind, int minutes, List<Part> parts, String farewell, List<String> lessons,
         List<Cut> cuts, List<String> warnings) {
@@ -79,18 +77,16 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
 
     /** @throws IllegalArgumentException if a field is wrong, or a slide has never existed */
     static Workshop of(String name, String text, SlideFinder finder) throws IOException {
-        Object yaml = new Yaml().load(text);
-        var warnings = new ArrayList<String>();
+        var yaml = YamlValue.parse(text, new ArrayList<>());
+        yaml.expectKeys("title", "kind", "minutes", "parts", "cuts", "farewell", "lessons");
         var shown = new HashSet<Slide>();
-        var parts = new ArrayList<Part>();
-        for (Object entry : field(yaml, "parts", List.class)) {
-            parts.add(part(entry, finder, shown, warnings));
-        }
-        var workshop = new Workshop(name, field(yaml, "title", String.class), field(yaml, "kind", String.class),
-            field(yaml, "minutes", Integer.class), framed(parts), field(yaml, "farewell", String.class), strings(yaml, "lessons"),
-            cuts(yaml, finder, warnings), warnings);
+        var parts = parts(yaml.list("parts"), finder, shown);
+        var cuts = yaml.find("cuts").isPresent() ? cuts(yaml.list("cuts"), finder, shown) : List.<Cut>of();
+        var lessons = yaml.list("lessons").stream().map(YamlValue::text).toList();
+        var workshop = new Workshop(name, yaml.get("title").text(), yaml.get("kind").text(), yaml.number("minutes"),
+            framed(parts), yaml.get("farewell").text(), lessons, cuts, yaml.warnings());
         if (workshop.spare() * 10 < workshop.minutes) {
-            warnings.add("the parts take %d of %d minutes, but a tenth should be spare"
+            yaml.get("minutes").warn("the parts take %d of %d minutes, but a tenth should be spare"
                 .formatted(workshop.minutes - workshop.spare(), workshop.minutes));
         }
         return workshop;
@@ -143,48 +139,80 @@ record Workshop(String name, String title, String kind, int minutes, List<Part> 
         return parts;
     }
 
-    private static Part part(Object yaml, SlideFinder finder, Set<Slide> shown, List<String> warnings) throws IOException {
-        if (yaml instanceof Map<?, ?> map && (map.containsKey("break") || map.containsKey("lunch"))) {
-            var isLunch = map.containsKey("lunch");
-            return new Part(isLunch ? LUNCH : "Break", field(yaml, isLunch ? "lunch" : "break", Integer.class), List.of());
+    private static List<Part> parts(List<YamlValue> entries, SlideFinder finder, Set<Slide> shown) throws IOException {
+        var parts = new ArrayList<Part>();
+        for (int i = 0; i < entries.size(); i++) {
+            var entry = entries.get(i);
+            var isAtEnd = i == 0 || i == entries.size() - 1;
+            if (isBreak(entry) && isAtEnd) {
+                entry.warn("a day can't begin or end with a break, so this one is left out");
+            }
+            parts.add(isBreak(entry) ? pause(entry) : part(entry, finder, shown));
         }
+        return parts;
+    }
+
+    private static boolean isBreak(YamlValue entry) {
+        return entry.find("break").isPresent() || entry.find("lunch").isPresent();
+    }
+
+    private static Part pause(YamlValue entry) {
+        var isLunch = entry.find("lunch").isPresent();
+        var key = isLunch ? "lunch" : "break";
+        entry.expectKeys(key);
+        return new Part(isLunch ? LUNCH : "Break", entry.number(key), List.of());
+    }
+
+    private static Part part(YamlValue entry, SlideFinder finder, Set<Slide> shown) throws IOException {
+        entry.expectKeys("title", "slides");
         var slides = new ArrayList<Slide>();
-        for (var range : strings(yaml, "slides")) {
-            for (var slide : finder.find(range, warnings)) {
+        for (var range : ranges(entry, "slides")) {
+            for (var slide : slidesIn(range, finder)) {
                 if (shown.add(slide)) {
                     slides.add(slide);
                 } else {
-                    warnings.add("`" + slide.deck().number() + " " + slide.id() + "` is named twice, and shown only once");
+                    range.warn("`" + slide.deck().number() + " " + slide.id() + "` is named twice, and shown only once");
                 }
             }
         }
         var minutes = slides.stream().mapToInt(slide -> slide.minutes() + slide.work()).sum();
-        return new Part(field(yaml, "title", String.class), minutes, slides);
+        return new Part(entry.get("title").text(), minutes, slides);
     }
 
-    private static List<Cut> cuts(Object yaml, SlideFinder finder, List<String> warnings) throws IOException {
+    private static List<Cut> cuts(List<YamlValue> entries, SlideFinder finder, Set<Slide> shown) throws IOException {
         var cuts = new ArrayList<Cut>();
-        if (yaml instanceof Map<?, ?> map && map.containsKey("cuts")) {
-            for (Object entry : field(yaml, "cuts", List.class)) {
-                var slides = new ArrayList<Slide>();
-                for (var range : strings(entry, "skip")) {
-                    slides.addAll(finder.find(range, warnings));
+        for (var entry : entries) {
+            entry.expectKeys("late", "skip");
+            var slides = new ArrayList<Slide>();
+            for (var range : ranges(entry, "skip")) {
+                var found = slidesIn(range, finder);
+                if (found.stream().noneMatch(shown::contains)) {
+                    range.warn("`" + range.text() + "` isn't in any part of this day, so the notes leave it out");
                 }
-                cuts.add(new Cut(field(entry, "late", Integer.class), slides));
+                slides.addAll(found);
             }
+            cuts.add(new Cut(entry.number("late"), slides));
         }
         return cuts;
     }
 
-    private static List<String> strings(Object yaml, String key) {
-        List<?> values = field(yaml, key, List.class);
-        return values.stream().map(String::valueOf).toList();
+    private static List<YamlValue> ranges(YamlValue entry, String key) {
+        var ranges = entry.list(key);
+        if (ranges.isEmpty()) {
+            entry.get(key).warn("`" + key + ":` is empty, so this entry is left out");
+        }
+        return ranges;
     }
 
-    private static <T> T field(Object yaml, String key, Class<T> type) {
-        if (yaml instanceof Map<?, ?> map && type.isInstance(map.get(key))) {
-            return type.cast(map.get(key));
+    /** Adds the range's line to the finder's warnings and errors. */
+    private static List<Slide> slidesIn(YamlValue range, SlideFinder finder) throws IOException {
+        try {
+            var warnings = new ArrayList<String>();
+            var slides = finder.find(range.text(), warnings);
+            warnings.forEach(range::warn);
+            return slides;
+        } catch (IllegalArgumentException e) {
+            throw range.error(e.getMessage());
         }
-        throw new IllegalArgumentException("`" + key + ":` is missing, or is no " + type.getSimpleName());
     }
 }

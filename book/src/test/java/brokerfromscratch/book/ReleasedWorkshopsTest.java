@@ -46,7 +46,7 @@ class ReleasedWorkshopsTest {
         assertThat(workshop.slides()).map(Deck.Slide::id)
             .containsSequence("given", "task-settings-self", "answer-settings-self", "task-validate", "answer-validate", "lock")
             .filteredOn(id -> id.startsWith("task-")).hasSize(10);
-        assertThat(workshop.warnings()).contains("`guided extend` no longer exists, so it is skipped");
+        assertThat(workshop.warnings()).anyMatch(each -> each.endsWith("`guided extend` no longer exists, so it is skipped"));
     }
 
     @Test

@@ -85,6 +85,37 @@ class WorkshopTest {
     }
 
     @Test
+    @DisplayName("still builds after a slip that drops a part of its file, and gets a warning with the line")
+    void slips() throws IOException {
+        assertWarned("- lunch: 60\n  - title", "  title", "line 7: `title:` replaces the one in line 5");
+        assertWarned("- title: Kill", "  title: Kill", "line 8: `title:` is ignored");
+        assertWarned("farewell:", "cut: []\nfarewell:", "line 10: `cut:` is ignored");
+        assertWarned("farewell:", "  - break: 5\nfarewell:", "line 10: a day can't begin or end with a break");
+        assertWarned("[02 moment]", "[]", "line 9: `slides:` is empty");
+        assertWarned("[02 moment]", "[]\ncuts: [{late: 5, skip: [02 moment]}]", "line 10: `02 moment` isn't in any part");
+        assertWarned("Kill", "Kill #2", "line 8: `#` begins a comment");
+        assertWarned("lunch: 60", "lunch: 0", "line 7: `lunch:` should be more than 0");
+    }
+
+    @Test
+    @DisplayName("shows its lessons as they were typed")
+    void lessons() throws IOException {
+        var workshop = workshop(SAMPLE.replace("[Files tear.]", "\n  - Rule one: write it down\n  - No\n  - 4.10"));
+
+        assertThat(workshop.lessons()).containsExactly("Rule one: write it down", "No", "4.10");
+        assertThat(workshop.warnings()).singleElement().asString().startsWith("line 12: ").contains("quotes");
+    }
+
+    @Test
+    @DisplayName("may use YAML's comments, anchors and merge keys")
+    void yaml() throws IOException {
+        var merged = SAMPLE.replace("- title: Search", "- &first\n    title: Search # a comment")
+            .replace("- title: Kill", "- <<: *first\n    title: Kill").replace("lunch: 60", "<<: {lunch: 60}");
+
+        assertThat(workshop(merged)).isEqualTo(workshop(SAMPLE));
+    }
+
+    @Test
     @DisplayName("loses a last part whose slides are gone, and the break before it")
     void emptyPart() throws IOException {
         var workshop = workshop(SAMPLE.replace("02 moment", "02 slide-9"));
@@ -97,10 +128,10 @@ class WorkshopTest {
     @DisplayName("is rejected if a slide is unknown, or if a field is wrong")
     void mistakes() {
         assertRejected("02 moment", "02 kill", "that deck has title, step-2, moment");
-        assertRejected("02 moment", "02 moment..title", "there is no `02 moment..title`");
+        assertRejected("02 moment", "02 moment..title", "line 9: there is no `02 moment..title`");
         assertRejected("02 moment", "77 moment", "must name a deck and a slide");
         assertRejected("farewell:", "cuts: [{late: 15}]\nfarewell:", "`skip:` is missing");
-        assertRejected("lunch: 60", "lunch: long", "`lunch:` is missing, or is no Integer");
+        assertRejected("lunch: 60", "lunch: long", "line 7: `lunch:` must be a whole number");
     }
 
     @Test
@@ -126,6 +157,10 @@ class WorkshopTest {
             }
         });
         assertThat(problems.all()).isEmpty();
+    }
+
+    private static void assertWarned(String right, String wrong, String start) throws IOException {
+        assertThat(workshop(SAMPLE.replace(right, wrong)).warnings()).anyMatch(warning -> warning.startsWith(start), start);
     }
 
     private static void assertRejected(String right, String wrong, String message) {
