@@ -7,13 +7,14 @@ import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.brokers.machine.Stamp;
 import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.RunningClusters;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,15 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+import org.xml.sax.SAXParseException;
+import org.xml.sax.helpers.DefaultHandler;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = {
@@ -32,6 +42,8 @@ import picocli.CommandLine.Command;
 public final class DoctorCommand implements Callable<Integer> {
     private static final int OLDEST_JAVA = 17;
     private static final int NEWEST_TESTED_JAVA = 25;
+    private static final String ACTIVE_PROXY =
+        "/settings/proxies/proxy[normalize-space(host) and translate(normalize-space(active), 'FALSE', 'false') != 'false']";
 
     /** WARN: there may be a problem later. FAIL: the labs cannot work. */
     enum Level { OK, WARN, FAIL }
@@ -53,7 +65,8 @@ public final class DoctorCommand implements Callable<Integer> {
         Maven.ownJava().flatMap(DoctorCommand::javaOfMaven).ifPresent(findings::add);
         findings.addAll(
             List.of(offline(repository, ConnectJars.areDownloaded()), disk(freeMb),
-                port(9092, RunningClusters.of(repository).inWords()), proxy(System.getenv())));
+                port(9092, RunningClusters.of(repository).inWords()),
+                proxy(System.getenv(), Path.of(System.getProperty("user.home"), ".m2", "settings.xml"))));
         return show(findings, terminal);
     }
 
@@ -98,8 +111,10 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         var log = repository.root().resolve("target/lab/doctor-" + about + ".log");
         Folders.write(log, trial.output());
-        return new Finding(Level.FAIL, about, "the test run failed; see " + repository.show(log),
-            "Close busy programs, let Java connect to 127.0.0.1 if a firewall asks, and try again.");
+        var help = trial.output().contains("Error occurred during initialization of VM")
+            ? "Java didn't start. If JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS or _JAVA_OPTIONS is set, unset it and try again."
+            : "Close busy programs, let Java connect to 127.0.0.1 if a firewall asks, and try again.";
+        return new Finding(Level.FAIL, about, "the test run failed; see " + repository.show(log), help);
     }
 
     private static Finding checks(Repository repository) throws IOException {
@@ -164,17 +179,36 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** Maven does not use the environment variables for proxies. */
-    static Finding proxy(Map<String, String> environment) throws IOException {
-        var settings = Path.of(System.getProperty("user.home"), ".m2", "settings.xml");
-        var isKnown = Files.exists(settings) && Files.readString(settings, StandardCharsets.ISO_8859_1).contains("<proxy>")
-            || environment.getOrDefault("MAVEN_OPTS", "").contains("proxyHost");
-        if (isKnown) {
-            return new Finding(Level.OK, "proxy", "Maven is set up to use it", "");
+    static Finding proxy(Map<String, String> environment, Path settings) {
+        try {
+            if (hasActiveProxy(settings) || environment.getOrDefault("MAVEN_OPTS", "").contains("proxyHost")) {
+                return new Finding(Level.OK, "proxy", "Maven is set up to use it", "");
+            }
+        } catch (IOException | SAXException e) {
+            var line = e instanceof SAXParseException syntax ? ":" + syntax.getLineNumber() : "";
+            return new Finding(Level.WARN, "proxy", settings + line + " can't be read as XML",
+                "Maven needs that file, so correct it: " + e.getMessage());
         }
         var variable = Stream.of("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy").filter(environment::containsKey)
             .findFirst();
         return variable.isEmpty() ? new Finding(Level.OK, "proxy", "none", "")
             : new Finding(Level.WARN, "proxy", variable.get() + " is set, but Maven doesn't use it",
                 "If downloads fail, put the proxy into " + settings + ".");
+    }
+
+    private static boolean hasActiveProxy(Path settings) throws IOException, SAXException {
+        if (!Files.exists(settings)) {
+            return false;
+        }
+        try {
+            var factory = DocumentBuilderFactory.newDefaultInstance();
+            factory.setAttribute(XMLConstants.ACCESS_EXTERNAL_DTD, "");     // this command works offline
+            var parser = factory.newDocumentBuilder();
+            parser.setErrorHandler(new DefaultHandler());                   // otherwise, it also prints each error
+            var xml = parser.parse(new InputSource(new StringReader(EditorText.decoded(Files.readAllBytes(settings)))));
+            return XPathFactory.newDefaultInstance().newXPath().evaluateExpression(ACTIVE_PROXY, xml, Boolean.class);
+        } catch (ParserConfigurationException | XPathExpressionException e) {
+            throw new IllegalStateException("broken invariant: every JDK can evaluate " + ACTIVE_PROXY, e);
+        }
     }
 }

@@ -14,12 +14,16 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The doctor")
 class DoctorTest {
@@ -55,6 +59,30 @@ class DoctorTest {
 
         assertThat(finding.level()).isEqualTo(Level.FAIL);
         assertThat(Path.of(finding.found().split("; see ")[1])).usingCharset(StandardCharsets.UTF_8).hasContent("no loopback");
+    }
+
+    @Test
+    @DisplayName("points to Java's options if a JVM didn't start")
+    void javaOptions(@TempDir Path root) throws IOException {
+        var trial = new Processes.Ended(1, "Error occurred during initialization of VM");
+
+        assertThat(DoctorCommand.tried(new Repository(root), "labs", "work", trial).help()).contains("JAVA_TOOL_OPTIONS");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        <proxy ><host>work</host></proxy>                        | Maven is set up
+        <!-- <proxy><host>work</host></proxy> -->                | HTTPS_PROXY is set
+        <proxy><active> False </active><host>work</host></proxy> | HTTPS_PROXY is set
+        <proxy><!-- <host>work</host> --></proxy>                | HTTPS_PROXY is set
+        <proxy><host>work</proxy>                                | settings.xml:2
+        """)
+    @DisplayName("counts only an active proxy in Maven's settings, and names the line of a syntax error there")
+    void proxy(String proxies, String expected, @TempDir Path folder) throws IOException {
+        var xml = "<settings xmlns='http://maven.apache.org/SETTINGS/1.2.0'>\n<proxies>" + proxies + "</proxies></settings>";
+        var settings = Files.writeString(folder.resolve("settings.xml"), xml, StandardCharsets.UTF_16);
+
+        assertThat(DoctorCommand.proxy(Map.of("HTTPS_PROXY", "work"), settings).found()).contains(expected);
     }
 
     @Test
