@@ -1,11 +1,11 @@
 @echo off
 rem The lab command for Windows; see the script `lab` for what it does and why.
 setlocal enabledelayedexpansion
-rem These variables may choose a second collector. A JVM reads _JAVA_OPTIONS last, so that one can undo the choice.
-set "serial=-XX:-UseG1GC -XX:-UseParallelGC -XX:-UseZGC -XX:-UseShenandoahGC -XX:+UseSerialGC"
-if defined _JAVA_OPTIONS set "_JAVA_OPTIONS=!_JAVA_OPTIONS! %serial%"
-if not defined _JAVA_OPTIONS if defined JAVA_TOOL_OPTIONS set "_JAVA_OPTIONS=%serial%"
-if not defined _JAVA_OPTIONS if defined JDK_JAVA_OPTIONS set "_JAVA_OPTIONS=%serial%"
+rem These variables may choose a second collector or a large initial heap. A JVM reads _JAVA_OPTIONS last, so that can undo both.
+set "ours=-XX:-UseG1GC -XX:-UseParallelGC -XX:-UseZGC -XX:-UseShenandoahGC -XX:+UseSerialGC -Xms0"
+if defined _JAVA_OPTIONS set "_JAVA_OPTIONS=!_JAVA_OPTIONS! %ours%"
+if not defined _JAVA_OPTIONS if defined JAVA_TOOL_OPTIONS set "_JAVA_OPTIONS=%ours%"
+if not defined _JAVA_OPTIONS if defined JDK_JAVA_OPTIONS set "_JAVA_OPTIONS=%ours%"
 setlocal disabledelayedexpansion
 set "root=%~dp0"
 set "root=%root:~0,-1%"

@@ -72,12 +72,12 @@ class LabScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
-    @DisplayName("replaces a collector that the environment chooses, and keeps the other options")
+    @DisplayName("replaces a collector and an initial heap that the environment chooses, and keeps the other options")
     void collector(String variable) throws Exception {
         write(folder.resolve("bin/java"), "printenv " + variable);
 
-        assertThat(said(variable + "='-Da=\"b  c\" -XX:+UseG1GC -Xss2m' " + project().resolve("lab") + " doctor"))
-            .endsWith("-Da=\"b  c\" -XX:+UseSerialGC -Xss2m\n");
+        assertThat(said(variable + "='-Da=\"b  c\" -XX:+UseG1GC -Xms512m -Xss2m' " + project().resolve("lab") + " doctor"))
+            .endsWith("-Da=\"b  c\" -XX:+UseSerialGC -Xms0 -Xss2m\n");
     }
 
     @Test
