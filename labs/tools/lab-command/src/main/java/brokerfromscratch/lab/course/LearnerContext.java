@@ -49,15 +49,15 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         return lab;
     }
 
-    /** The same for commands with a step. Somebody who types {@code lab hint 3} may mean step 3 of the current lab. */
-    public CourseLab labForStep(String command, String typedOrNull, String typedStepOrNull) {
-        if (typedOrNull != null && typedStepOrNull == null && typedOrNull.matches("\\d") && !lab(typedOrNull).exists()) {
-            progress.current().filter(current -> lab(current).exists()).ifPresent(current -> {
-                throw new WrongUse("lab %s is planned but doesn't exist yet. Step %s of lab %s: %s".formatted(
-                    lab(typedOrNull).folder(), typedOrNull, current, type(command, current, typedOrNull)));
-            });
+    /** A single number names a lab, but {@code lab hint 3} may be meant for step 3. Prints the command for that step. */
+    public void suggestOwnStep(String command, String typedOrNull, String typedStepOrNull) {
+        if (typedOrNull == null || typedStepOrNull != null || !typedOrNull.matches("[1-9]")) {
+            return;
         }
-        return existingLab(typedOrNull);
+        var step = Integer.parseInt(typedOrNull);
+        progress.current().map(this::lab).filter(current -> current.exists() && step <= current.file().steps().size())
+            .ifPresent(current -> terminal.say("%d alone means lab 0%d. For step %d of your lab %s: %s",
+                step, step, step, current.lab(), type(command, current.lab(), step)));
     }
 
     /** Returns the given step. Without a number, it is the step of the learner's task, the first open one, or the first. */

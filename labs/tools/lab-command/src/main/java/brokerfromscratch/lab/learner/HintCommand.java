@@ -37,7 +37,8 @@ public final class HintCommand extends LearnerCommand {
 
     @Override
     int at(LearnerContext context) throws IOException {
-        var lab = context.labForStep("hint", typed, typedStep);
+        context.suggestOwnStep("hint", typed, typedStep);
+        var lab = context.existingLab(typed);
         ProjectCheck.before(lab, context).filter(any -> typedStep == null).ifPresent(Mishap::refuse);
         var step = context.step(lab.file(), typedStep);
         var terminal = context.terminal();

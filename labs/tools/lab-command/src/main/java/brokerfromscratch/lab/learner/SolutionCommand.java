@@ -31,7 +31,7 @@ public final class SolutionCommand extends LearnerCommand {
 
     @Override
     int at(LearnerContext context) throws IOException {
-        var lab = context.labForStep("solution", typed, typedStep);
+        var lab = context.existingLab(typed);
         if (!lab.hasSolution()) {
             throw new LabException("lab " + lab.folder() + " has no finished code to show");
         }
@@ -49,6 +49,7 @@ public final class SolutionCommand extends LearnerCommand {
             throw new WrongUse("--take needs a lab from 31 to 38 and a step, as in "
                 + LearnerContext.type("solution 33 2 --take"));
         }
+        context.suggestOwnStep("solution", typed, typedStep);       // last, because a solution can fill the screen
         return 0;
     }
 }

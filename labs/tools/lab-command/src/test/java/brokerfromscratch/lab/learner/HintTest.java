@@ -67,11 +67,12 @@ class HintTest {
     }
 
     @Test
-    @DisplayName("for `3` alone, where lab 03 is planned, asks whether step 3 was meant")
-    void stepForLab() {
+    @DisplayName("for `2` alone is for lab 02, and names the command for step 2 of the current lab")
+    void stepForLab() throws Exception {
         course.progress().started("02");
-        assertThatThrownBy(() -> hint("3")).isInstanceOf(WrongUse.class).hasMessageContaining("03-partition-log is planned")
-            .hasMessageContaining("lab hint 02 3");
+
+        assertThat(hint("2")).contains("2 alone means lab 02", "lab hint 02 2");
+        assertThat(hint("02")).doesNotContain("alone means");
     }
 
     @Test

@@ -32,6 +32,14 @@ class SolutionTest {
     }
 
     @Test
+    @DisplayName("for `2` alone is lab 02's, and ends with the command for step 2 of the current lab")
+    void stepForLab() throws Exception {
+        course.progress().started("02");
+
+        assertThat(course.say(new SolutionCommand(), "2").strip()).contains("size += bytes;").endsWith("lab solution 02 2");
+    }
+
+    @Test
     @DisplayName("is remembered, so that a published README can tell")
     void remembered() throws Exception {
         course.say(new SolutionCommand(), "02", "1");
