@@ -212,16 +212,10 @@ public final class ReaderProject {
             .anyMatch(header -> Token.wordsOf(header.tokens()).contains(task.task().method()));
     }
 
-    /** The same, unless another member follows without a blank line, or another task of that file can't be found. */
+    /** The same, unless another member may be among the unreadable lines, or another task of that file can't be found. */
     public boolean hasSyntaxErrorOnlyIn(Piece task) {
         var hidden = tasks().stream().filter(each -> each.path().equals(task.path()) && mayBeHiddenBySyntaxError(each));
-        if (!hasSyntaxErrorIn(task) || hidden.count() > 1) {
-            return false;
-        }
-        var text = files.get(task.path());
-        var columns = unreadable(task.path()).stream().map(Statement::firstCode).filter(token -> !token.text().equals("}"))
-            .map(token -> token.start() - text.lastIndexOf('\n', token.start())).toList();
-        return columns.lastIndexOf(columns.get(0)) == 0;
+        return hasSyntaxErrorIn(task) && hidden.count() == 1 && repairs.get(task.path()).dropsOnlyOneMethod();
     }
 
     /** Returns true if the reader's answer left the project when it went back. The record keeps only such later tasks. */
