@@ -110,7 +110,7 @@ public final class OwnBrokerProject {
     /** Returns true as long as the learner has only the empty {@code main}. */
     public boolean isEmpty() {
         return MarkedLayer.sourceFiles(sources).stream().filter(file -> file.toString().endsWith(".java"))
-            .allMatch(file -> OpenTodo.linesOf(file)
+            .allMatch(file -> SourceLimits.isSmallEnough(file) && OpenTodo.linesOf(file)
                 .equals(OwnBrokerSource.EMPTY.files().getOrDefault(MarkedLayer.name(sources, file), "").lines().toList()));
     }
 
@@ -124,7 +124,7 @@ public final class OwnBrokerProject {
     /** Reads the learner's project, without any file that exceeds our limits. */
     public synchronized ReaderProject read() {
         try {
-            var files = new TreeMap<>(OwnBrokerSource.read(sources).files());
+            var files = new TreeMap<>(OwnBrokerSource.read(sources, SourceLimits::isSmallEnough).files());
             var record = record();
             var isBound = record.bindsStep() && ProjectRecord.isIntactIn(sources);      // what release 10 kept is only a hint
             if (last == null || !last.files().equals(files) || !last.record().equals(record) || last.isBound() != isBound) {

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
+import brokerfromscratch.lab.marks.SourceLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +113,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
 
     public boolean isChanged(String name) {
         var file = path(name);
-        return isMissing(name) || !texts.containsKey(name)
+        return isMissing(name) || !texts.containsKey(name) || !SourceLimits.isSmallEnough(file)
             || !OpenTodo.linesOf(file).equals(texts.get(name).lines().toList());
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A broker of labs 31 to 38: the learner's, or ours at some point of its construction.
@@ -32,9 +33,14 @@ public record OwnBrokerSource(Map<String, String> files) {
 
     /** Reads the Java files below a folder such as {@code src/main/java}, in whatever encoding an editor has saved them. */
     public static OwnBrokerSource read(Path sources) throws IOException {
+        return read(sources, file -> true);
+    }
+
+    /** The same, without opening the files that aren't wanted. */
+    public static OwnBrokerSource read(Path sources, Predicate<Path> isWanted) throws IOException {
         var files = new TreeMap<String, String>();
         for (var file : MarkedLayer.sourceFiles(sources)) {
-            if (file.toString().endsWith(".java")) {
+            if (file.toString().endsWith(".java") && isWanted.test(file)) {
                 files.put(MarkedLayer.name(sources, file), EditorText.decoded(Files.readAllBytes(file)));
             }
         }

@@ -82,6 +82,10 @@ public final class SourceLimits {
         });
     }
 
+    public static boolean isSmallEnough(Path file) {
+        return kb(file.toFile().length()) <= FILE_KB;
+    }
+
     private static long kb(long bytes) {
         return (bytes + 999) / 1_000;
     }

@@ -3,11 +3,10 @@ package brokerfromscratch.lab.tasks;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.marks.SourceLimits;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Task;
 import brokerfromscratch.lab.project.Given;
-import brokerfromscratch.lab.project.Place;
 import brokerfromscratch.lab.project.ReaderProject;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
@@ -42,7 +41,8 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
         }
     }
 
-    private ReaderProject projectWith(Piece task) {
+    private ReaderProject projectWith(Piece task) throws IOException {
+        SourceLimits.require(lab.sourceRoot());
         new ProjectCheck(context).firstMishap().ifPresent(Mishap::refuse);
         var project = lab.shared().read();
         var isReached = project.state(task) != TaskState.ABSENT || project.position().has(task);
@@ -63,7 +63,8 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
         var name = Verdict.titleOf(task);
         var reset = "To save a copy and begin this task again: " + LearnerContext.type("reset", names().of(task));
         if (!project.syntaxErrors().isEmpty() && !project.hasSyntaxErrorIn(task)) {
-            throw refusal(project.syntaxErrors().values().iterator().next());
+            throw new LabException(project.syntaxErrors().values().iterator().next().fileAndLine()
+                + " has a syntax error. Nothing has changed. Fix it first");
         } else if (project.state(task) == TaskState.ABSENT) {
             throw new LabException("nothing has changed, because %s is missing or has a syntax error.%n%s"
                 .formatted(name, reset));
@@ -80,7 +81,9 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
     private static String withStub(Piece task, ReaderProject project) {
         var error = project.syntaxErrors().get(task.path());
         if (error != null && !project.hasSyntaxErrorOnlyIn(task)) {
-            throw refusal(error);
+            throw new LabException(("nothing has changed, because %s has a syntax error, and resetting %s might remove other "
+                + "code.%nFix or delete the broken lines, and try again")
+                .formatted(error.fileAndLine(), Verdict.titleOf(task)));
         }
         var text = project.with(Given.STUB, List.of(task)).get(task.path());
         // A method that couldn't be parsed leaves its lines behind, empty.
@@ -88,12 +91,8 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
         return error == null ? text : text.replaceFirst(endOfStub + "\n+", "$1\n").replaceFirst(endOfStub + "\n}", "$1}");
     }
 
-    private static LabException refusal(Place syntaxError) {
-        return new LabException(syntaxError.fileAndLine() + " has a syntax error. Nothing has changed. Fix it first");
-    }
-
     private void write(Piece task, ReaderProject project, String text) throws IOException {
-        var files = new TreeMap<>(OwnBrokerSource.read(lab.sourceRoot()).files());      // also those too large for the project
+        var files = new TreeMap<>(project.files());
         files.put(task.path(), text);
         var record = Passed.of(context).asRecord();
         var terminal = context.terminal();

@@ -69,6 +69,9 @@ class ResetTaskTest {
         answer("return helper()\n    }\n    Errors helper() {\n        return null;");
         assertThatThrownBy(() -> reset("validate")).hasMessageContaining("syntax error");
         assertThat(topics).content(UTF_8).contains("Errors helper()");
+
+        answer("return null; //" + "x".repeat(500_000));
+        assertThatThrownBy(() -> reset("validate")).hasMessageContainingAll("Topics.java", "at most 500 kB");
     }
 
     @ParameterizedTest(name = "reset {0}")
