@@ -147,7 +147,7 @@ final class Examination {
         }
         if (!result.couldPause() && !hasToldOfPauses) {
             hasToldOfPauses = true;
-            say("    This program cannot be paused here, so it is killed instead. The project's README.md says why.");
+            say("    This program cannot be paused here, so it is killed instead. The project's REFERENCE.md says why.");
         }
         return result;
     }
