@@ -2,6 +2,7 @@ package brokerfromscratch.book;
 
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.pieces.TaskBox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,6 @@ record TaskSlides(Path root, String name) {
     /** Older decks have {@code omit=1+2}. It is ignored, because only the box can tell its story from its requirements. */
     private static final Pattern ARGUMENTS =
         Pattern.compile("([\\w-]+)\\[(?:omit=[\\d+]+,?)?(?:weight=([1-9]\\d?)|minutes=([1-9]\\d?))?]\\s*");
-    /** The slide has a place of its own for the command, so this sentence and the rest of its paragraph are left out. */
-    private static final Pattern HOW_TO_TEST = Pattern.compile("(?:(?:Test|Check) your answer with )?`\\./lab check .*");
     private static final Pattern LINK = Pattern.compile("xref:\\S+?\\[(.*?)]|<<[\\w-]+,(.*?)>>");
     private static final Pattern SENTENCE_GAP = Pattern.compile("(?<=\\.)\\s+(?=[A-Z`])");
     /** What fits across a slide at the size of a stub's code. */
@@ -123,11 +122,11 @@ record TaskSlides(Path root, String name) {
         var shown = new ArrayList<String>();
         var previous = "";
         for (var block : box.afterStory()) {
-            var text = withoutLinks(HOW_TO_TEST.matcher(block).replaceAll(""));
-            if (block.startsWith("piece::")) {
+            var text = withoutLinks(TaskBox.withoutCommand(block));
+            if (TaskBox.isStub(block)) {
                 shown.add(listing(stub));
             } else {
-                shown.add(previous.startsWith("piece::") ? helpers(text) : text);
+                shown.add(TaskBox.isStub(previous) ? helpers(text) : text);
             }
             previous = block;
         }
