@@ -4,26 +4,32 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.Fingerprint;
+import brokerfromscratch.lab.check.JobListener;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
-import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.screen.Line;
+import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,10 +39,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The project, the compiler and the quick tests are real. The results of Kafka's clients are scripted, because they are slow. */
+/**
+ * The project, the compiler and the quick tests are real. The results of Kafka's clients are scripted, because they are slow, and
+ * the test decides when each of the two threads gets to work.
+ */
 @Tag("long")
 @DisplayName("Task by task, the screen of lab watch")
-class WatchSequenceTest {
+class WatchSequenceTest implements SaveJudge.Tools {
     private static final Window WINDOW = new Window(79, 24, true);
     private static final Piece COMMIT = Computer.OURS.named(33, "commit-entry");
     private static final Piece FIND = Computer.OURS.named(33, "intact-entries");
@@ -45,12 +54,15 @@ class WatchSequenceTest {
     private static final int MOMENT = 0;
 
     private final Map<Piece, String> withStub = new HashMap<>();
+    private final Queue<Runnable> testThread = new ArrayDeque<>();
+    private final Queue<Runnable> checkThread = new ArrayDeque<>();
+    private final Queue<LabReport> scripted = new ArrayDeque<>();       // a check that finds none here fails the test
     private Computer computer;
     private LearnerContext context;
     private CourseLab lab;
     private TaskRoute route;
     private QuickTests quickTests;
-    private WatchState state;
+    private WatchSession session;
 
     @BeforeEach
     void firstTaskOfLab33(@TempDir Path root) throws Exception {
@@ -59,8 +71,8 @@ class WatchSequenceTest {
         context = LearnerContext.of(computer.context().progress(), Terminal.of(System.out, InputStream.nullInputStream()));
         lab = context.lab("33");
         route = TaskRoute.through(lab, context).orElseThrow();
-        quickTests = new QuickTests(lab, null, context);
-        open(new WatchCommand().open(route, context));
+        quickTests = new QuickTests(null, context);
+        open();
     }
 
     @AfterEach
@@ -72,27 +84,34 @@ class WatchSequenceTest {
     @Test
     @DisplayName("shows the verdict on each save without a key, and leaves the next task to the key n")
     void latestVerdict() throws IOException {
-        assertThat(save(COMMIT, ours(COMMIT))).containsSubsequence("this step's example", "Press n", "ok SingleNode.commitEntry");
-        assertThat(checked(Status.FAILED, 1)).contains("Failing check");
-        assertThat(open(new WatchCommand().open(route, context))).contains("this step's example");
+        assertThat(save(COMMIT, ours(COMMIT))).containsSubsequence("ok SingleNode.commitEntry", "this step's example", "Press n");
+        assertThat(checked(Status.FAILED, 1)).contains("Failing check").doesNotContain("Press n");
+        open();
+        assertThat(tested()).contains("this step's example");
         assertThat(route.here()).isEqualTo(Stop.of(COMMIT));
         assertThat(checked(Status.PASSED, 1)).containsSubsequence("this step's example", "Press n");
+        open();
+        tested();
+        assertThat(drain(checkThread)).as("without another run").contains("the step's checks pass");
+        assertThat(results()).exists();
 
-        assertThat(press('n')).contains("lab book 33", "findEntries is not written yet").doesNotContain("Press n");
+        assertThat(press('n')).contains("lab book 33", "findEntries is not written yet", "Which entries survived?")
+            .doesNotContain("Press n");
+        assertThat(results()).doesNotExist();
         assertThat(save(FIND, "oops")).contains("does not compile", "oops").doesNotContain("not written yet");
         press('h');
         assertThat(save(FIND, "throw new Error(\"first\");")).contains("Hint", "a quick test fails");
         press('r');
         assertThat(save(FIND, "throw new Error(\"second\");")).contains("FAILED", "second").doesNotContain("The report");
-        state.notJudged("The computer is busy.");
-        assertThat(screen()).contains("FAILED");
+        assertThat(drain(checkThread)).as("no check starts").contains("a quick test fails");
     }
 
     @Test
-    @DisplayName("lets a green step go on, but celebrates only when its quick test passes, even steps later")
+    @DisplayName("lets lab check open the way past a failing quick test, but celebrates only when that passes, even steps later")
     void greenStepWithFailingTest() throws IOException {
-        assertThat(save(COMMIT, WITHOUT_FORCE)).contains("FAILED").doesNotContain("Press n");
-        assertThat(checked(Status.PASSED, 1)).contains("FAILED", "doesn't count", "Press n").doesNotContain(CELEBRATION);
+        assertThat(save(COMMIT, WITHOUT_FORCE)).contains("FAILED").doesNotContain("Press n", "example");
+        assertThat(press('n')).contains("Not yet");
+        new ProgressUpdate(context, lab).save(report(Status.PASSED, 1));
 
         assertThat(press('n')).contains("findEntries is not written yet", "commitEntry doesn't count");
         save(FIND, ours(FIND));
@@ -102,45 +121,87 @@ class WatchSequenceTest {
         press('q');
 
         computer.edit(COMMIT.path(), "return entry.applyTo", "journal.force(); $0");
-        test();
-        assertThat(checked(Status.PASSED, 1, 2, 3, 4, MOMENT)).contains("You have finished lab 33");
+        assertThat(screen()).doesNotContain("ok Journal", "FAILED");
+        tested();
+        assertThat(results()).doesNotExist();
+        assertThat(checked(Status.PASSED, 1, 2, 3, 4, MOMENT)).contains("You have finished lab 33", "passed: ", "lab check 33");
     }
 
-    private String open(List<String> printed) throws IOException {
-        state = new WatchState(context, lab, lab.check());
-        state.beginWith(printed);
-        return test();
+    @Override
+    public void onTestThread(Runnable work) {
+        testThread.add(work);
+    }
+
+    @Override
+    public void onCheckThread(Runnable work) {
+        checkThread.add(work);
+    }
+
+    @Override
+    public QuickResult quickTest(CourseLab tested) {
+        return quickTests.run(tested);
+    }
+
+    @Override
+    public Optional<LabReport> check(CheckJob job, JobListener listener) {
+        var report = scripted.remove();
+        listener.jobEnded(report);
+        return Optional.of(report);
+    }
+
+    @Override
+    public void abandonCheck() {}
+
+    private void open() throws IOException {
+        var printed = new WatchCommand().open(route, context);
+        session = new WatchSession(new WatchedProject(context, lab, null), this);
+        session.judgeFiles(printed);
     }
 
     private String save(Piece task, String code) throws IOException {
         var text = withStub.computeIfAbsent(task, any -> computer.text(task.path()));
         Files.writeString(computer.sources().resolve(task.path()), text, UTF_8);
         computer.answer(task, code);
-        return test();
+        return tested();
     }
 
-    private String test() {
-        var session = new WatchSession(null, lab, state, quickTests, new WatchedProject(context, lab, Optional.of(route)));
-        session.wantsChecks();
-        session.runEvents();
-        return screen();
+    private String tested() throws IOException {
+        return drain(testThread);
     }
 
-    private String checked(Status status, int... steps) {
+    private String checked(Status status, int... steps) throws IOException {
+        scripted.add(report(status, steps));
+        return drain(checkThread);
+    }
+
+    private LabReport report(Status status, int... steps) {
         var checks = IntStream.of(steps).mapToObj(step -> new CheckResult("Check", "step" + step, "a title", "", false, step,
             step == MOMENT, status, "a message", null, null, "", List.of(), List.of(), 0, 0)).toList();
-        var report = new LabReport(lab.file(), lab.check().judge(), null, checks, 0, Fingerprint.of(lab.sourceRoot()));
-        state.checked(new Watch.Result(report, 0, true), List.of());
-        return screen();
+        return new LabReport(lab.file(), lab.check().judge(), null, checks, 0, Fingerprint.of(lab.sourceRoot()));
     }
 
     private String press(char key) throws IOException {
-        state.press(key, WINDOW, null);
-        return state.nextLab().isPresent() ? open(new WatchCommand().goOn(route, context)) : screen();
+        session.turn(key, WINDOW);
+        return tested();
     }
 
-    private String screen() {
-        return state.lines(WINDOW).stream().map(Line::text).collect(Collectors.joining(" ")).replaceAll(" +", " ");
+    private String drain(Queue<Runnable> thread) throws IOException {
+        session.turn(FullScreen.NONE, WINDOW);
+        while (!thread.isEmpty()) {
+            thread.remove().run();
+            session.turn(FullScreen.NONE, WINDOW);
+        }
+        return screen();
+    }
+
+    private String screen() throws IOException {
+        session.turn(FullScreen.NONE, WINDOW);
+        return session.state().lines(WINDOW, LocalDateTime.now()).stream().map(Line::text).collect(Collectors.joining(" "))
+            .replaceAll(" +", " ");
+    }
+
+    private Path results() {
+        return lab.home().resolve("target/lab/results.json");
     }
 
     private static String ours(Piece task) {

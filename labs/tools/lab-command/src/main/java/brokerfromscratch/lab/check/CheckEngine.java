@@ -72,17 +72,22 @@ public final class CheckEngine implements AutoCloseable {
 
     /** @param passed the checks that have just passed on the same sources. They are in the report, but don't run again */
     public LabReport checkRest(CheckJob job, List<CheckResult> passed, JobListener listener) {
-        try (var alone = WorkLock.on(job.work())) {
-            return checkAlone(job, passed, listener);
+        try (var alone = WorkLock.on(job.work(), listener)) {
+            return listener.jobBegins().orElseGet(() -> checkAlone(job, passed, listener));
         }
     }
 
     private LabReport checkAlone(CheckJob job, List<CheckResult> passed, JobListener listener) {
         var progress = new JobProgress(job, job.judge().limitMs(limitMs), listener);
         progress.takeOver(passed);
-        while (!progress.isOver()) {
+        isAbandoned = false;
+        while (!progress.isOver() && !listener.isCancelled()) {
             var running = take(job, listener);
             begin(running);
+            if (listener.isCancelled()) {                   // while the process started, when abandon couldn't reach it
+                putBack(running, true);
+                break;
+            }
             try {
                 running.ask(progress.request());
                 progress.listenTo(running);
@@ -98,7 +103,11 @@ public final class CheckEngine implements AutoCloseable {
                 }
             }
         }
-        return progress.report();
+        var report = progress.report();
+        if (progress.isOver()) {
+            listener.jobEnded(report);
+        }
+        return report;
     }
 
     /** Cancels the current job and ends its process. Called from another thread. */
@@ -109,11 +118,9 @@ public final class CheckEngine implements AutoCloseable {
         }
     }
 
-    /** True once after {@link #abandon}. */
-    boolean wasAbandoned() {
-        var was = isAbandoned;
-        isAbandoned = false;
-        return was;
+    /** Returns true if {@link #abandon} has ended the last job. */
+    public boolean wasAbandoned() {
+        return isAbandoned;
     }
 
     private RunnerProcess take(CheckJob job, JobListener listener) {
@@ -169,7 +176,7 @@ public final class CheckEngine implements AutoCloseable {
     }
 
     /** The same. The process compiles the sources of this job once, because the first compilation is slow. It runs no check. */
-    void keepWarmSpare(CheckJob job) {
+    public void keepWarmSpare(CheckJob job) {
         if (spare == null) {
             spare = CompletableFuture.supplyAsync(() -> {
                 var fresh = RunnerProcess.start(classPath, commandJar, folder, 0);

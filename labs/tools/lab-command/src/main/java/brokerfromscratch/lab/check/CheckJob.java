@@ -35,6 +35,11 @@ public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Pa
         return "step " + number;
     }
 
+    /** Returns true if this job runs a check, unless an earlier one fails. */
+    public boolean wants(CheckResult check) {
+        return CheckPlan.isChosen(check, only, moment) && judge.wants(check);
+    }
+
     /** After the checks have run: returns a class of the learner's that was loaded instead of a check or one of its tools. */
     public Optional<String> hiddenClassOfChecks() {
         var ofChecks = ChildLoader.classesIn(work.resolve("checks"));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The checks of a lab in the order in which they run: core steps, other steps, the moment. In each step, the requirements come
@@ -146,10 +147,15 @@ final class CheckPlan {
     }
 
     private static boolean isWanted(CheckResult check, RunnerRequest request) {
-        var names = List.of(check.name(), check.className(), CheckJob.step(check.step()));
-        var isChosen = request.only().isEmpty() || names.stream().anyMatch(request.only()::contains);
-        return isChosen && request.judge().wants(check) && !request.over().contains(check.name())
-            && !(check.isMoment() && request.moment() == CheckJob.When.NEVER);
+        return isChosen(check, request.only(), request.moment()) && request.judge().wants(check)
+            && !request.over().contains(check.name());
+    }
+
+    static boolean isChosen(CheckResult check, Set<String> only, CheckJob.When moment) {
+        if (check.isMoment() && moment == CheckJob.When.NEVER) {
+            return false;
+        }
+        return only.isEmpty() || Stream.of(check.name(), check.className(), CheckJob.step(check.step())).anyMatch(only::contains);
     }
 
     /** The checks of all classes. */

@@ -1,11 +1,33 @@
 package brokerfromscratch.lab.check;
 
+import java.util.Optional;
+
 /** Receives events while a job runs. */
 public interface JobListener {
-    /** In {@code lab watch}, before each run. Returns false to leave out the checks until the next change. */
+    /** In a {@link Watch}, before each run. Returns false to leave out the checks until the next change. */
     default boolean wantsChecks() {
         return true;
     }
+
+    /** Returns true to end a job that is still waiting to begin. {@link CheckEngine#abandon} ends one that has begun. */
+    default boolean isCancelled() {
+        return false;
+    }
+
+    /** Another command has been checking this lab for a while, and this job has to wait for it. */
+    default void waitsForOtherCommand() {
+        System.err.println("lab: this lab is also being checked in another window. Waiting for it to finish.");
+    }
+
+    /** The job no longer has to wait. Returns its result if that is known by now, so that nothing needs to run. */
+    default Optional<LabReport> jobBegins() {
+        return Optional.empty();
+    }
+
+    /** The job has run. A command that waits for it begins only after this call. */
+    default void jobEnded(LabReport report) {}
+
+    default void started(CheckResult check, LabReport soFar) {}
 
     default void ended(CheckResult check) {}
 

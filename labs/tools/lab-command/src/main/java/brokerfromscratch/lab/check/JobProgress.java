@@ -90,6 +90,7 @@ final class JobProgress {
             } else if (message instanceof RunnerMessage.Started started) {
                 running = started.name();
                 announceMoment(checks.get(running));
+                listener.started(checks.get(running), report());
             } else if (message instanceof RunnerMessage.Ended ended) {
                 ended(ended.check());
             } else if (message instanceof RunnerMessage.Over over) {

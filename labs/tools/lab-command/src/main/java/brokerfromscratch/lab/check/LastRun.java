@@ -15,9 +15,8 @@ public final class LastRun {
     public static List<CheckResult> passedAlone(CheckJob job) {
         try {
             var results = new ObjectMapper().readTree(job.work().resolve(ResultsFile.NAME).toFile());
-            var checks = new ArrayList<CheckResult>();
-            results.path("steps").forEach(step -> checks.addAll(checksOf(step)));
-            checks.addAll(checksOf(results.path("moment")));
+            // The learner has just read what they printed.
+            var checks = checksIn(results).stream().map(check -> check.printing(List.of(), 0)).toList();
             return isAbout(results, job) && leavesOnlyEarlierLabs(checks) ? checks.stream().filter(CheckResult::passed).toList()
                 : List.of();
         } catch (IOException | IllegalArgumentException missingOrDamaged) {
@@ -36,18 +35,28 @@ public final class LastRun {
             && checks.stream().allMatch(check -> check.status() == (check.isOfEarlierLab() ? Status.NOT_RUN : Status.PASSED));
     }
 
+    /** Reads what {@link ResultsFile#content} has written, except for the details of failures. */
+    static List<CheckResult> checksIn(JsonNode results) {
+        var checks = new ArrayList<CheckResult>();
+        results.path("steps").forEach(step -> checks.addAll(checksOf(step)));
+        checks.addAll(checksOf(results.path("moment")));
+        return checks;
+    }
+
     private static List<CheckResult> checksOf(JsonNode group) {
         var checks = new ArrayList<CheckResult>();
         group.path("checks").forEach(check -> checks.add(resultOf(check, group.path("step").asInt())));
         return checks;
     }
 
-    /** Leaves out what the check has printed, which the learner has just read. */
     private static CheckResult resultOf(JsonNode check, int step) {
         var name = check.path("check").asText();
         var planned = CheckResult.planned(name.replaceFirst("\\..*", ""), name.replaceFirst(".*\\.", ""),
             check.path("title").asText(), check.path("must").asText(), false, step, step == 0);
         var status = Status.valueOf(check.path("status").asText().toUpperCase(Locale.ROOT));
-        return planned.ended(status, check.path("message").asText()).lasting(check.path("seconds").asDouble());
+        var output = new ArrayList<String>();
+        check.path("output").forEach(line -> output.add(line.asText()));
+        return planned.ended(status, check.path("message").asText()).lasting(check.path("seconds").asDouble())
+            .printing(output, check.path("unshown").asLong());
     }
 }

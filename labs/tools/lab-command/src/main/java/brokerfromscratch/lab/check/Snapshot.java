@@ -12,14 +12,21 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The sizes and times of sources and resources. Comparing them every 150 ms is cheap, and works on each system.
  *
  * @param places the small broker's record, without what was earned, because saving a verdict must not restart the checks
  */
-record Snapshot(Map<Path, Stamp> files, List<ProjectRecord> places) {
+public record Snapshot(Map<Path, Stamp> files, List<ProjectRecord> places) {
     record Stamp(long size, long timeMs) {}
+
+    /** Returns the files whose change makes {@code lab watch} run this job again. */
+    public static Snapshot of(CheckJob job) {
+        var folders = Stream.of(job.sources(), job.sources().resolveSibling("resources"), job.checks());
+        return of(Stream.concat(folders, job.judge().files().stream()).toList());
+    }
 
     static Snapshot of(List<Path> folders) {
         var files = new TreeMap<Path, Stamp>();

@@ -2,10 +2,10 @@ package brokerfromscratch.lab.check;
 
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs the checks whenever a file of the lab changes. If a file changes while they run, they are cancelled and start again.
+ * This is {@code lab watch} without a screen, where one report is printed after the other.
  */
 public final class Watch {
     private static final long POLL_MS = 150;
@@ -47,10 +47,10 @@ public final class Watch {
     public void next() throws InterruptedException {
         var changed = seen == null ? begin() : awaitChange();
         job = jobs.get();
+        ResultsFile.delete(job.work());
         if (!steps.wantsChecks() || !look().equals(seen)) {
             return;
         }
-        ResultsFile.delete(job.work());
         var report = check(changed);
         engine.keepWarmSpare(job);
         if (!engine.wasAbandoned()) {
@@ -138,7 +138,6 @@ public final class Watch {
     }
 
     private Snapshot look() {
-        var folders = Stream.of(job.sources(), job.sources().resolveSibling("resources"), job.checks());
-        return Snapshot.of(Stream.concat(folders, job.judge().files().stream()).toList());
+        return Snapshot.of(job);
     }
 }

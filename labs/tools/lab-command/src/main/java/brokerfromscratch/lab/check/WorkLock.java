@@ -22,22 +22,29 @@ final class WorkLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Waits for the lock. If the folder cannot be written to, there is no lock, and the checks will report the problem. */
     static WorkLock on(Path work) {
+        return on(work, new JobListener() {});
+    }
+
+    /**
+     * Waits for the lock, or until the job is cancelled. If the folder cannot be written to, there is no lock, and the checks
+     * will report the problem.
+     */
+    static WorkLock on(Path work, JobListener listener) {
         try {
             Files.createDirectories(work);
             var channel = FileChannel.open(work.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            waitFor(channel);
+            waitFor(channel, listener);
             return new WorkLock(channel);
         } catch (IOException e) {
             return new WorkLock(null);
         }
     }
 
-    private static void waitFor(FileChannel channel) throws IOException {
-        for (var waitedMs = 0L; !isLocked(channel); waitedMs += POLL_MS) {
+    private static void waitFor(FileChannel channel, JobListener listener) throws IOException {
+        for (var waitedMs = 0L; !listener.isCancelled() && !isLocked(channel); waitedMs += POLL_MS) {
             if (waitedMs == SILENT_MS) {
-                System.err.println("lab: this lab is also being checked in another window. Waiting for it to finish.");
+                listener.waitsForOtherCommand();
             }
             try {
                 Thread.sleep(POLL_MS);                   // another process has the lock, and cannot notify this one

@@ -2,7 +2,6 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.StandIns;
-import brokerfromscratch.lab.pieces.Piece;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,6 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     private static final Pattern FROM_TOUR =
         Pattern.compile("(?ms)^\\[discrete]\\R=== The (code around|given code).*?(?=^(\\[#[\\w-]+]\\R)?== )");
     private static final Pattern STARTS_BROKER = Pattern.compile("(?<=\\./lab )(jshell|run) \\d\\d( --brokers 3)?");
-    private static final String FOLD_OF_TASK = "(?ms)#task-%s]$.*?^\\[%%collapsible\\.%s]\\R\\V+\\R====$(.*?)^====$";
 
     /** It has no lines if this copy of the course has no book. */
     public static Chapter of(CourseLab lab) {
@@ -44,22 +42,17 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
             .replaceAll("$1\n----\n" + Matcher.quoteReplacement(note) + "\n----"));
     }
 
-    /**
-     * Returns the text of a fold below a task, without our code. It is empty if this copy of the course has no book.
-     *
-     * @param kind {@code hint} or {@code answer}
-     */
-    public static List<String> foldOf(CourseLab lab, Piece task, String kind) {
-        var fold = of(lab, text -> Pattern.compile(FOLD_OF_TASK.formatted(task.name(), kind)).matcher(text).results().findFirst()
-            .map(found -> found.group(1).replaceAll("(?m)^answer::.*", "")).orElse(""));
-        return String.join("\n", fold.lines).strip().lines().toList();
+    private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {
+        return ofExcerpt(lab, edit.apply(sourceOf(lab)));
     }
 
-    private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {
-        var root = lab.repository().root();
-        var file = root.resolve("book/chapters/" + lab.folder() + ".adoc");
-        var text = Files.exists(file) ? StandIns.removedFrom(GIVEN_CODE.matcher(MarkedLayer.text(file)).replaceAll("$1")) : "";
-        return new PlainText(root, LearnerContext.type("book", lab.lab())).of(edit.apply(text));
+    static Chapter ofExcerpt(CourseLab lab, String asciidoc) {
+        return new PlainText(lab.repository().root(), LearnerContext.type("book", lab.lab())).of(asciidoc);
+    }
+
+    static String sourceOf(CourseLab lab) {
+        var file = lab.repository().root().resolve("book/chapters/" + lab.folder() + ".adoc");
+        return Files.exists(file) ? StandIns.removedFrom(GIVEN_CODE.matcher(MarkedLayer.text(file)).replaceAll("$1")) : "";
     }
 
     /** Returns the first line of the section that has this requirement, or else of the step. */

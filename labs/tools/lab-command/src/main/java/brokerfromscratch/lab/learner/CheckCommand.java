@@ -8,7 +8,9 @@ import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.LastPass;
 import brokerfromscratch.lab.check.LastRun;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
@@ -36,6 +38,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -122,9 +125,13 @@ public final class CheckCommand implements Callable<Integer> {
             var passed = keepsWaitShort ? justPassed(whole, terminal) : List.<CheckResult>of();
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, context.progress().lab(lab.lab()));
-            var live = listener(context, lab, engine);
+            var live = listener(context, lab, engine, route.map(any -> LastPass.of(job, repository)));
             var report = engine.checkRest(job, passed, live);
-            ResultsFile.write(report, job.work());
+            if (route.isPresent() && !report.sources().equals(Fingerprint.of(job.sources()))) {
+                terminal.say("You saved a file while the checks ran, so this result is about your earlier code.");
+            } else {
+                ResultsFile.write(report, job.work());
+            }
             live.sayReport(report, job.sources(), all, step != null);
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
@@ -245,9 +252,14 @@ public final class CheckCommand implements Callable<Integer> {
         return step == null ? report.isCoreGreen() && !report.isMomentRed() : report.problem() == null && report.isGreen(step);
     }
 
-    private LiveProgress listener(LearnerContext context, CourseLab lab, CheckEngine engine) {
+    private LiveProgress listener(LearnerContext context, CourseLab lab, CheckEngine engine, Optional<LastPass> lastPass) {
         var terminal = context.terminal();
         return new LiveProgress(context, lab, sources == null) {
+            @Override
+            public void jobEnded(LabReport report) {
+                lastPass.ifPresent(each -> each.note(report));
+            }
+
             @Override
             WithOurAnswers withOurAnswers(OwnBrokerLab own, CheckResult failed) {
                 if (!isOfProject() || !context.hasPace(Pace.TASKS)) {

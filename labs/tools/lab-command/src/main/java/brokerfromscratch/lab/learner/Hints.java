@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.TaskText;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.steps.LabFile;
@@ -38,7 +38,7 @@ record Hints(LearnerContext context, CourseLab lab, LabFile.Step step, Piece tas
 
     List<LabFile.Hint> all() {
         return task == null ? step.hints() : List.of(
-            new LabFile.Hint(LabFile.Level.question, String.join("\n", Chapter.foldOf(lab, task, "hint"))),
+            new LabFile.Hint(LabFile.Level.question, String.join("\n", TaskText.of(task, context.course()).hint())),
             new LabFile.Hint(LabFile.Level.code, TaskHelp.answerTo(task)));
     }
 

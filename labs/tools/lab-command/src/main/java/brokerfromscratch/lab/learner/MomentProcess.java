@@ -6,33 +6,40 @@ import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Runs {@code lab moment} for the screen of {@code lab watch}. As a process of its own, it can be ended at any time. */
 final class MomentProcess implements AutoCloseable {
-    private final CourseLab lab;
-    private final Consumer<String> printed;
+    private final List<String> printed = new CopyOnWriteArrayList<>();
     private volatile Process process;       // null before the first start
 
-    /** @param printed receives each line, on another thread */
-    MomentProcess(CourseLab lab, Consumer<String> printed) {
-        this.lab = lab;
-        this.printed = printed;
+    MomentProcess() {
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "ending"));
     }
 
-    /** Returns false if it is still running. */
-    boolean start() throws IOException {
+    List<String> printed() {
+        return List.copyOf(printed);
+    }
+
+    /**
+     * Starts the moment, unless it is still running.
+     *
+     * @param afterLine is called on another thread
+     */
+    void start(CourseLab lab, Runnable afterLine) throws IOException {
         if (process != null && process.isAlive()) {
-            return false;
+            return;
         }
+        printed.clear();
         var repository = lab.repository();
         process = new ProcessBuilder(ChildProcess.java(repository.commandJar().toString(),
             List.of("-Dlab.root=" + repository.root(), "-Dstdout.encoding=UTF-8"), "brokerfromscratch.lab.main.Lab",
             List.of("moment", lab.lab()))).redirectErrorStream(true).start();
         var output = process.inputReader(StandardCharsets.UTF_8);
-        Processes.readInBackground(() -> output.lines().forEach(printed));
-        return true;
+        Processes.readInBackground(() -> output.lines().forEach(line -> {
+            printed.add(line);
+            afterLine.run();
+        }));
     }
 
     @Override

@@ -103,7 +103,7 @@ final class ProgressUpdate {
             wasFinished = true;
             terminal.say("The lab is done. %s", ending);
         } else if (report.isAllGreen() && !isFinished(lab)) {
-            terminal.say("%s%n%s", TaskRoute.NOT_DONE_YET, ending);
+            terminal.say("%s%n%s", TaskRoute.notDoneYet(lab.lab()), ending);
         }
         var isAtEnd = isNewlyFinished || route.isPresent() && report.isAllGreen();
         route.filter(any -> isGreen).flatMap(TaskRoute::advice)

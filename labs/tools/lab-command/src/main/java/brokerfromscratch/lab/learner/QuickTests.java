@@ -10,6 +10,7 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.tasks.Passed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,39 +20,51 @@ import java.util.stream.Stream;
 /** Runs the quick tests of the learner's step for {@code lab watch}, before its checks. Only one thread may call {@link #run}. */
 final class QuickTests implements AutoCloseable {
     private final LearnerContext context;
-    private final OwnBrokerLab lab;                 // null if there are no quick tests for this learner
-    private volatile RulesRun tests;                // null until the first run; its process stays warm
+    private final boolean isWanted;
+    private volatile RulesRun tests;                // null until the first run; its process stays warm, even for the next lab
 
-    QuickTests(CourseLab lab, String commandOrNull, LearnerContext context) {
-        this.context = context;
-        this.lab = lab instanceof OwnBrokerLab own && commandOrNull == null && !context.hasPace(Pace.DESIGN) ? own
-            : null;
+    /** @param leftBehind the earlier tasks that haven't passed as they are now, but don't hold the learner up */
+    record Choice(List<Piece> current, List<Piece> leftBehind) {
+        static Choice in(OwnBrokerLab lab, LearnerContext context) {
+            var passed = Passed.of(context);
+            var isAtTaskPace = context.hasPace(Pace.TASKS);
+            var step = new Stop(Integer.parseInt(lab.lab()), context.step(lab.file(), null).number());
+            var pending = isAtTaskPace ? passed.pending() : List.<Piece>of();
+            var current = lab.pieces().tasks().stream().filter(task -> Stop.of(task).equals(step) || pending.contains(task))
+                .toList();
+            var leftBehind = passed.unproven().stream().filter(task -> isAtTaskPace && !current.contains(task)).toList();
+            return new Choice(current, leftBehind);
+        }
+
+        List<Piece> all() {
+            return Stream.concat(current.stream(), leftBehind.stream()).toList();
+        }
     }
 
-    /**
-     * Task by task, it also tests the earlier tasks that haven't passed as they are now. At the other paces, it leaves a compile
-     * error to the checks.
-     */
-    QuickResult run() {
-        if (lab == null) {
+    QuickTests(String commandOrNull, LearnerContext context) {
+        this.context = context;
+        isWanted = commandOrNull == null;
+    }
+
+    /** Only task by task does it report a compile error. At the other paces, it leaves that to the checks. */
+    QuickResult run(CourseLab watched) {
+        if (!isWanted || !(watched instanceof OwnBrokerLab lab) || context.hasPace(Pace.DESIGN)) {
             return QuickResult.NONE;
         }
         var passed = Passed.of(context);
-        var isAtTaskPace = context.hasPace(Pace.TASKS);
-        var step = new Stop(Integer.parseInt(lab.lab()), context.step(lab.file(), null).number());
-        var pending = isAtTaskPace ? passed.pending() : List.<Piece>of();
-        var current = lab.pieces().tasks().stream().filter(task -> Stop.of(task).equals(step) || pending.contains(task)).toList();
-        var leftBehind = passed.unproven().stream().filter(task -> isAtTaskPace && !current.contains(task)).toList();
-        if (current.isEmpty() && leftBehind.isEmpty()) {
+        var choice = Choice.in(lab, context);
+        if (choice.all().isEmpty()) {
             return QuickResult.NONE;
         }
-        var report = test(Stream.concat(current.stream(), leftBehind.stream()).toList());
-        passed.note(report);
-        var isShown = report.compiles() ? report.exitCode() != NotJudged.EXIT_CODE : isAtTaskPace;
-        return isShown ? new QuickResult(report, leftBehind) : QuickResult.NONE;
+        var report = test(lab, choice.all());
+        if (passed.project().files().equals(lab.shared().read().files())) {
+            passed.note(report);                    // otherwise, the compiler may have seen either version
+        }
+        var isShown = report.compiles() ? report.exitCode() != NotJudged.EXIT_CODE : context.hasPace(Pace.TASKS);
+        return isShown ? new QuickResult(report, choice.leftBehind()) : QuickResult.NONE;
     }
 
-    private RulesReport test(List<Piece> tasks) {
+    private RulesReport test(OwnBrokerLab lab, List<Piece> tasks) {
         try {
             tests = tests == null ? new RulesRun(context.repository(), lab.check(), lab::pieces) : tests;
             return tests.ofTasks(lab.sourceRoot(), tasks);

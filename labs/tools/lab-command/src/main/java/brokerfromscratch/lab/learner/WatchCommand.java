@@ -1,11 +1,8 @@
 package brokerfromscratch.lab.learner;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
-import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
@@ -18,34 +15,35 @@ import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.FullScreen;
+import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "watch", description = {
     "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
-    "One screen shows the next requirement. Press a key for a hint, the step, the chapter, the report or the moment.",
-    "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs.",
+    "One screen shows your task or the next requirement. Keys open a hint, the step, the chapter, the report or the moment.",
+    "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs, and t shows the whole",
+    "task. Its screen then checks over the network only after the quick tests pass, and doesn't repeat what has just passed.",
     "Once a task has passed, the key a shows our answer and our reasoning, and n gets the next task.",
     "Task by task, naming a later lab jumps there, with our answers to skipped tasks. At a terminal, it asks first.",
     "Without a terminal, it prints each report instead, and begins with the next task if yours has passed.",
     "Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
+    private static final long POLL_MS = 100;
+
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")
     private String typed;
@@ -60,31 +58,30 @@ public final class WatchCommand implements Callable<Integer> {
             .flatMap(name -> ProjectCheck.before(context.lab(name), context)).ifPresent(Mishap::refuse);
         var route = typed == null ? TaskRoute.current(context) : TaskRoute.through(context.lab(typed), context);
         var opening = command == null && route.isPresent() ? open(route.get(), context) : List.<String>of();
-        var lab = Optional.of(context.lab(typed));
-        for (var isNew = false; lab.isPresent(); isNew = true) {
-            var project = new WatchedProject(context, lab.get(),
-                TaskRoute.through(lab.get(), context).filter(any -> command == null));
-            try (var engine = CheckEngine.open(context.repository())) {
-                Runtime.getRuntime().addShutdownHook(new Thread(engine::abandon, "ending"));
-                engine.keepSpare();
-                lab = watch(lab.get(), isNew, opening, project, engine, context);
-            }
-            if (lab.isPresent() && command == null && TaskRoute.through(lab.get(), context).isPresent()) {
-                typed = null;
-                var onward = TaskRoute.through(lab.get(), context).get();
-                opening = project.hasChangedLab() ? follow(onward, context) : goOn(onward, context);
-                lab = Optional.of(context.lab(null));
-            }
+        var project = new WatchedProject(context, context.lab(typed), command);
+        var next = watch(project, false, opening);
+        while (next.isPresent()) {
+            var lab = next.get();
+            var isChosen = !lab.lab().equals(project.lab().lab());      // otherwise, the project has changed its lab or pace
+            command = lab instanceof OwnBrokerLab ? command : null;
+            opening = isChosen ? begin(lab, context) : List.of();
+            project = new WatchedProject(context, opening.isEmpty() ? lab : context.lab(null), command);
+            next = watch(project, isChosen, opening);
+        }
+        if (context.progress().current().equals(Optional.of(project.lab().lab()))) {
+            context.terminal().say("%s", Paragraph.indented("", TaskRoute.nextStep(context).inOneLine()));
         }
         return 0;
     }
 
-    /** The project has moved without this command, so it changes no file. Returns what it has printed. */
-    private static List<String> follow(TaskRoute route, LearnerContext context) {
-        context.progress().started(String.valueOf(route.here().lab()));
-        var line = "Your project is now at step %s.".formatted(route.here());
-        context.terminal().say("%n%s", line);
-        return List.of(line);
+    /** Starts the lab that the key n has led to. Task by task, it returns what that has printed. */
+    private List<String> begin(CourseLab lab, LearnerContext context) throws IOException {
+        var route = TaskRoute.through(lab, context).filter(any -> command == null);
+        if (route.isPresent()) {
+            return goOn(route.get(), context);
+        }
+        lab.start(null, false, context);
+        return List.of();
     }
 
     /**
@@ -111,7 +108,7 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     /** Does what {@code lab start} does, if the learner is ready for the next task. Returns what that has printed. */
-    List<String> goOn(TaskRoute route, LearnerContext context) throws IOException {
+    private List<String> goOn(TaskRoute route, LearnerContext context) throws IOException {
         if (!route.canGoOn()) {
             return List.of();
         }
@@ -119,57 +116,58 @@ public final class WatchCommand implements Callable<Integer> {
         return printedBy(quiet -> quiet.goOn(false), context);
     }
 
-    private interface Start {
-        void runOn(TaskRoute route) throws IOException;
-    }
-
-    private static List<String> printedBy(Start start, LearnerContext context) throws IOException {
-        var printed = new ByteArrayOutputStream();
-        var silent = LearnerContext.at(context.repository(), Terminal.into(new PrintStream(printed, true, UTF_8)));
-        start.runOn(TaskRoute.through(context.course().ownBrokerLabs().get(0), silent).orElseThrow());
-        var lines = printed.toString(UTF_8).lines().toList();
+    private static List<String> printedBy(WatchedProject.Start start, LearnerContext context) throws IOException {
+        var lines = WatchedProject.quietly(start, context);
         lines.forEach(line -> context.terminal().say("%s", line));
         return lines;
     }
 
-    /** Returns the lab that the learner wants next. Task by task, that can be the same one. */
-    private Optional<CourseLab> watch(CourseLab lab, boolean isNew, List<String> opening, WatchedProject project,
-            CheckEngine engine, LearnerContext context) throws IOException, InterruptedException {
-        command = lab instanceof OwnBrokerLab || !isNew ? command : null;
-        var route = TaskRoute.through(lab, context).filter(any -> command == null);
-        if (isNew && route.isEmpty()) {
-            lab.start(null, false, context);
-        }
-        Supplier<CheckJob> jobs = () -> route.flatMap(each -> each.lastCheckableStep(lab))
-            .map(step -> lab.check().withOnly(Set.of(CheckJob.step(step))).withMoment(CheckJob.When.NEVER))
-            .orElseGet(() -> route.isPresent() ? TaskRoute.alone(lab.check(null, false, false))
-                : lab.check(command, false, false));
-        var state = new WatchState(context, lab, jobs.get());       // before the screen, because it may download or fail
+    /** Returns the lab to watch next, if there is one. Task by task, one screen serves all eight labs. */
+    private Optional<CourseLab> watch(WatchedProject project, boolean isNew, List<String> opening)
+            throws IOException, InterruptedException {
+        var context = project.context();
         var terminal = context.terminal();
-        var screen = terminal.isInteractive() ? FullScreen.open(terminal.encoding()) : Optional.<FullScreen>empty();
-        try (var quickTests = new QuickTests(lab, command, context)) {
+        try (var engine = CheckEngine.open(context.repository()); var quickTests = new QuickTests(command, context)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(engine::abandon, "ending"));
             Runtime.getRuntime().addShutdownHook(new Thread(quickTests::close, "ending"));
-            if (screen.isEmpty()) {
-                return print(lab, jobs, quickTests, project, engine, context);
-            }
-            try (var open = screen.get()) {
-                if (route.isPresent()) {
-                    state.beginWith(opening);
-                } else if (isNew) {
-                    state.chapter(false);
+            engine.keepSpare();
+            var workers = new WatchWorkers(quickTests, engine, !project.isTaskByTask());
+            // The session comes before the screen, because it may download or fail.
+            try (var session = new WatchSession(project, workers);
+                    var screen = terminal.isInteractive() ? FullScreen.open(terminal.encoding()).orElse(null) : null) {
+                if (screen == null) {
+                    return print(project.lab(), quickTests, project, engine, context);
                 }
-                new WatchSession(engine, lab, state, quickTests, project).run(open, jobs);
+                session.judgeFiles(opening);
+                if (isNew && !project.isTaskByTask()) {
+                    session.turn('c', screen.window());
+                }
+                return draw(session, workers, screen);
+            } finally {
+                workers.finish();
             }
         }
-        if (state.nextLab().isEmpty() && context.progress().current().equals(Optional.of(lab.lab()))) {
-            terminal.say("%s", Paragraph.indented("", TaskRoute.nextStep(context).inOneLine()));
+    }
+
+    /** Draws after each event, and once a second for the clock in the status line. */
+    private static Optional<CourseLab> draw(WatchSession session, WatchWorkers workers, FullScreen screen) throws IOException {
+        while (session.ending().isEmpty()) {
+            var window = screen.window();
+            var drawnAt = LocalDateTime.now();
+            screen.show(session.state().lines(window, drawnAt));
+            var isCurrent = true;
+            while (isCurrent && !session.turn(screen.key(POLL_MS), window)) {
+                workers.rethrowFailure();
+                var hasTicked = session.state().latest().isRunning() && LocalDateTime.now().getSecond() != drawnAt.getSecond();
+                isCurrent = !hasTicked && window.equals(screen.window());
+            }
         }
-        return state.nextLab();
+        return session.ending().get().nextLab();
     }
 
     /** Prints each report. It returns only if Git or {@code lab start} has taken the project on to another lab. */
-    private Optional<CourseLab> print(CourseLab lab, Supplier<CheckJob> jobs, QuickTests quickTests, WatchedProject project,
-            CheckEngine engine, LearnerContext context) throws InterruptedException {
+    private Optional<CourseLab> print(CourseLab lab, QuickTests quickTests, WatchedProject project, CheckEngine engine,
+            LearnerContext context) throws InterruptedException {
         var terminal = context.terminal();
         var route = TaskRoute.through(lab, context).filter(each -> command == null && each.stepIn(lab.lab()).isPresent());
         var live = new LiveProgress(context, lab, true) {
@@ -180,7 +178,7 @@ public final class WatchCommand implements Callable<Integer> {
                 if (mishap.isPresent() || project.hasChangedLab()) {
                     return false;
                 }
-                var report = Optional.of(quickTests.run()).filter(QuickResult::hasRun).map(QuickResult::report)
+                var report = Optional.of(quickTests.run(lab)).filter(QuickResult::hasRun).map(QuickResult::report)
                     .filter(RulesReport::compiles);             // the checks print a compile error
                 report.ifPresent(quick -> {
                     terminal.say("%n%s  The quick tests", now());
@@ -192,13 +190,15 @@ public final class WatchCommand implements Callable<Integer> {
                 return report.filter(quickTests::saysAll).isEmpty();
             }
         };
-        var watch = new Watch(engine, jobs, live, result -> show(result, lab, live, terminal));
+        var watch = new Watch(engine, () -> project.job(lab), live, result -> show(result, lab, live, terminal));
         terminal.say("Checking %s whenever you save. In a second terminal: %s. Ctrl-C stops this.", lab.folder(),
             route.isPresent() ? LearnerContext.type("hint") : LearnerContext.type("hint", lab.lab()));
         while (!project.hasChangedLab()) {
             next(watch, terminal);
         }
-        return Optional.of(lab);
+        context.progress().started(project.lab().lab());
+        terminal.say("%nYour project is now at step %s.", context.course().ownBroker().read().position().step());
+        return Optional.of(project.lab());
     }
 
     private static void next(Watch watch, Terminal terminal) throws InterruptedException {
@@ -225,7 +225,7 @@ public final class WatchCommand implements Callable<Integer> {
         live.conclude(report, report.isAllGreen());
     }
 
-    static String now() {
+    private static String now() {
         return LocalTime.now().format(DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT));
     }
 

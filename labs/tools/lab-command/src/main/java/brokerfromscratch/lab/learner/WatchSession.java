@@ -1,134 +1,168 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.NotJudged;
-import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.CheckJob;
-import brokerfromscratch.lab.check.JobListener;
-import brokerfromscratch.lab.check.LabReport;
-import brokerfromscratch.lab.check.ResultsFile;
-import brokerfromscratch.lab.check.Watch;
+import brokerfromscratch.lab.check.Snapshot;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.screen.Findings.Stage;
 import brokerfromscratch.lab.screen.FullScreen;
+import brokerfromscratch.lab.screen.Window;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
 
 /**
- * Runs {@code lab watch} on a screen, for one lab. The checks and the moment have threads of their own, which only add events to
- * a queue. The calling thread runs these events, reads the keys, and draws.
+ * Connects the screen of {@code lab watch} to the files, the keys and the {@link SaveJudge}. One thread calls {@link #turn} and
+ * then draws. It does no slow work itself, and the other threads only add events to its queue.
  */
-final class WatchSession implements JobListener {
-    private static final long POLL_MS = 80;
-
+final class WatchSession implements AutoCloseable {
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
-    private final CheckEngine engine;
-    private final WatchState state;
-    private final CourseLab lab;
-    private final QuickTests quickTests;
+    private final MomentProcess moment = new MomentProcess();
     private final WatchedProject project;
+    private final SaveJudge.Tools tools;
+    private final CheckJob watched;                 // for its folders
+    private final WatchState state;
+    private final SaveJudge judge;
+    private Snapshot seen;
+    private Ending ending;                          // null while the learner stays
 
-    WatchSession(CheckEngine engine, CourseLab lab, WatchState state, QuickTests quickTests, WatchedProject project) {
+    /** @param nextLab the lab that gets a new screen, or empty to end the command */
+    record Ending(Optional<CourseLab> nextLab) {}
+
+    WatchSession(WatchedProject project, SaveJudge.Tools tools) throws IOException {
         this.project = project;
-        this.quickTests = quickTests;
-        this.engine = engine;
-        this.lab = lab;
-        this.state = state;
+        this.tools = tools;
+        var lab = project.lab();
+        watched = project.job(lab);
+        state = project.isTaskByTask() ? new WatchState(new TaskView(project.context(), lab.home()), project.assignment())
+            : new WatchState(new StepView(project.context(), lab, watched), null);
+        judge = new SaveJudge(project, tools, found -> events.add(() -> state.found(found)));
     }
 
-    /** Returns when the learner leaves this lab. */
-    void run(FullScreen screen, Supplier<CheckJob> jobs) throws IOException, InterruptedException {
-        var checks = new Thread(() -> check(jobs), "checks");
-        checks.start();
-        try (var moment = new MomentProcess(lab, line -> events.add(() -> state.momentPrints(line)))) {
-            for (var drawn = screen.window(); !state.isOver(); drawn = screen.window()) {
-                screen.show(state.lines(drawn));
-                var key = FullScreen.NONE;
-                while (key == FullScreen.NONE && events.isEmpty() && drawn.equals(screen.window())) {
-                    key = screen.key(POLL_MS);
-                }
-                runEvents();
-                state.press(key, drawn, moment);
-            }
-        } finally {
-            while (checks.isAlive()) {                      // a run may begin just after the last one was abandoned
-                checks.interrupt();
-                engine.abandon();
-                checks.join(POLL_MS);
-            }
-        }
+    WatchState state() {
+        return state;
     }
 
-    void runEvents() {
+    Optional<Ending> ending() {
+        return Optional.ofNullable(ending);
+    }
+
+    /**
+     * Takes in results, and then looks at the files, so that no result is drawn after its sources have changed. The key comes
+     * last, so it acts on the latest save. Returns true if anything has happened.
+     */
+    boolean turn(int key, Window window) throws IOException {
+        var hasEvents = false;
         while (!events.isEmpty()) {
             events.remove().run();
+            hasEvents = true;
+        }
+        var isSaved = state.latest().stage() != Stage.MOVING && !Snapshot.of(watched).equals(seen);
+        var needsVerdict = key == 'n' && project.isTaskByTask() && state.latest().stage() == Stage.NOT_JUDGED;
+        if (isSaved || needsVerdict) {
+            judgeFiles(List.of());
+        }
+        if (key != FullScreen.NONE) {
+            perform(state.press(key, window), window);
+        }
+        return hasEvents || isSaved || key != FullScreen.NONE;
+    }
+
+    /** @param news what {@code lab start} has printed, if it has just written them */
+    void judgeFiles(List<String> news) {
+        seen = Snapshot.of(watched);
+        state.saved(news);
+        if (project.hasChangedPace()) {
+            ending = new Ending(Optional.of(project.lab()));
+        } else {
+            judge.judge(state.latest());
         }
     }
 
-    private void check(Supplier<CheckJob> jobs) {
-        try {
-            var watch = new Watch(engine, () -> {
-                events.add(() -> state.tell("Checking ..."));
-                return jobs.get();
-            }, this, this::ended);
-            while (!Thread.interrupted()) {
-                next(watch);
-            }
-        } catch (InterruptedException e) {
-            // the learner has left
-        } catch (RuntimeException e) {
+    private void perform(WatchState.Effect effect, Window window) throws IOException {
+        switch (effect) {
+            case QUIT -> ending = new Ending(Optional.empty());
+            case GO_ON -> askToGoOn();
+            case PLAY_MOMENT -> playMoment(window);
+            case NONE -> { }
+        }
+    }
+
+    /** {@code lab moment} cannot start a program in another language, but the report has its moment. */
+    private void playMoment(Window window) throws IOException {
+        if (project.isInOtherLanguage()) {
+            state.press('r', window);
+            return;
+        }
+        var lab = project.lab();
+        moment.start(lab, () -> events.add(() -> state.refresh(WatchPages.moment(lab, moment.printed()))));
+        state.show(WatchPages.moment(lab, moment.printed()));
+    }
+
+    // ---- the key n ----
+
+    /** Task by task, the question queues up after the quick tests, whose verdict it needs. A later save withdraws it. */
+    private void askToGoOn() {
+        if (!project.isTaskByTask()) {
+            leaveFor(project.nextLab());
+            return;
+        }
+        var asked = state.latest().save();
+        tools.onTestThread(() -> {
+            var answer = decide();
             events.add(() -> {
-                throw e;
+                if (state.isLatest(asked)) {
+                    answer.run();
+                }
             });
+        });
+    }
+
+    private Runnable decide() {
+        if (project.canGoOn()) {
+            return this::beginMove;
+        }
+        var nextLab = project.nextLab();
+        return () -> leaveFor(nextLab);
+    }
+
+    private void leaveFor(Optional<CourseLab> nextLab) {
+        if (nextLab.isPresent()) {
+            ending = new Ending(nextLab);
+        } else {
+            state.moveRefused();
         }
     }
 
-    private void next(Watch watch) throws InterruptedException {
+    private void beginMove() {
+        state.moveBegins();
+        judge.cancel();
+        tools.onTestThread(this::move);
+    }
+
+    private void move() {
         try {
-            watch.next();
-        } catch (NotJudged e) {
-            events.add(() -> state.notJudged(e.getMessage()));
+            moment.close();
+            judge.deleteResults();
+            var news = WatchedProject.quietly(TaskRoute::goOnWithoutTests, project.context());
+            events.add(() -> judgeFiles(news));
+        } catch (LabException refusal) {
+            events.add(() -> {
+                judgeFiles(List.of());
+                state.show(WatchPages.notMoved(refusal.getMessage()));
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private void ended(Watch.Result result) {
-        if (result.isComplete()) {
-            ResultsFile.write(result.report(), lab.home().resolve("target/lab"));
-        }
-        var differences = lab.differences(lab.sourceRoot(), result.report());
-        events.add(() -> state.checked(result, differences));
-    }
-
     @Override
-    public boolean wantsChecks() {
-        var mishap = project.look();
-        events.add(() -> state.looked(mishap));
-        if (mishap.isPresent()) {
-            return false;
-        }
-        if (project.hasChangedLab()) {
-            events.add(state::followProject);
-            return false;
-        }
-        var quick = quickTests.run();
-        var isAll = quickTests.saysAll(quick.report());
-        events.add(() -> state.quickTested(quick, isAll));
-        return !isAll;
-    }
-
-    @Override
-    public void stepIsGreen(int step, LabReport soFar) {
-        events.add(() -> state.stepIsGreen(step, soFar));
-    }
-
-    @Override
-    public void earlierLabsBegin(LabReport soFar) {
-        events.add(() -> state.checked(new Watch.Result(soFar, 0, false), List.of()));
-    }
-
-    @Override
-    public void isStillGreen(String earlierLab) {
-        events.add(() -> state.tell(earlierLab + " is still green. Checking ..."));
+    public void close() {
+        judge.cancel();
+        moment.close();
     }
 }

@@ -1,27 +1,125 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.TaskText;
+import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.screen.Assignment;
+import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.Outlook;
+import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskRoute;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Notices what Git, or {@code lab start} in another terminal, does to the small broker while {@code lab watch} runs. */
+/**
+ * The project that {@code lab watch} judges. Task by task, it follows the key n, Git, and {@code lab start} in another terminal.
+ */
 final class WatchedProject {
-    /** Both write one file after the other, so the project doesn't fit its record for a moment. */
+    /** Git and lab write one file after the other, so the project doesn't fit its record for a moment. */
     private static final long SETTLE_MS = 500;
 
     private final LearnerContext context;
     private final CourseLab lab;
     private final Optional<TaskRoute> route;        // empty unless the learner goes task by task
-    private final Optional<Integer> firstLab;
+    private final String command;                   // null for the learner's Java sources
+    private final Optional<Stop> firstStop;
+    private final Map<String, TaskText> texts = new ConcurrentHashMap<>();      // by the task's id
 
-    WatchedProject(LearnerContext context, CourseLab lab, Optional<TaskRoute> route) {
+    interface Start {
+        void runOn(TaskRoute route) throws IOException;
+    }
+
+    WatchedProject(LearnerContext context, CourseLab lab, String commandOrNull) {
         this.context = context;
         this.lab = lab;
-        this.route = route;
-        firstLab = labOfProject();
+        command = commandOrNull;
+        route = routeNow();
+        firstStop = route.map(TaskRoute::here);
+    }
+
+    private Optional<TaskRoute> routeNow() {
+        return TaskRoute.through(lab, context).filter(any -> command == null);
+    }
+
+    LearnerContext context() {
+        return context;
+    }
+
+    boolean isTaskByTask() {
+        return route.isPresent();
+    }
+
+    boolean isInOtherLanguage() {
+        return command != null;
+    }
+
+    boolean hasChangedPace() {
+        return routeNow().isPresent() != isTaskByTask();
+    }
+
+    /** Returns the lab that the learner has named until the project moves, and then the project's. */
+    CourseLab lab() {
+        var stop = route.map(TaskRoute::here);
+        return stop.equals(firstStop) ? lab : context.course().ownBrokerLab(stop.orElseThrow().lab());
+    }
+
+    /** Task by task, the job checks only the project's step, or at the end of a lab only that lab. */
+    CheckJob job(CourseLab checked) {
+        if (route.isEmpty()) {
+            return checked.check(command, false, false);
+        }
+        return route.get().lastCheckableStep(checked)
+            .map(step -> checked.check().withOnly(Set.of(CheckJob.step(step))).withMoment(CheckJob.When.NEVER))
+            .orElseGet(() -> TaskRoute.alone(checked.check(null, false, false)));
+    }
+
+    /** Call this only task by task. */
+    Assignment assignment() {
+        var now = (OwnBrokerLab) lab();
+        var pending = Passed.of(context).pending();
+        var tasks = QuickTests.Choice.in(now, context).all().stream()
+            .map(task -> new Assignment.Item(task, context.course().ownBrokerLab(task.lab()).file(),
+                texts.computeIfAbsent(task.id(), any -> TaskText.of(task, context.course())), pending.contains(task)));
+        return new Assignment(now.file(), context.step(now.file(), null).number(), tasks.toList());
+    }
+
+    Outlook outlook(QuickResult quick) {
+        return route.map(each -> each.outlook(lab(), quick.report())).orElse(Outlook.NONE);
+    }
+
+    boolean canGoOn() {
+        route.ifPresent(any -> TaskRoute.followProject(context));       // a pull may have finished the lab
+        return route.filter(TaskRoute::canGoOn).isPresent();
+    }
+
+    /** Returns the lab with which the learner's route continues, if nothing is left to do here. */
+    Optional<CourseLab> nextLab() {
+        var number = lab().lab();
+        var isDone = context.progress().lab(number).isFinished() && route.flatMap(TaskRoute::advice).isEmpty();
+        return context.course().next(number, context.progress()).filter(any -> isDone).map(context::existingLab);
+    }
+
+    /** Runs a form of {@code lab start}, and returns its lines instead of printing them. */
+    static List<String> quietly(Start start, LearnerContext context) throws IOException {
+        var printed = new ByteArrayOutputStream();
+        var quiet = new LearnerContext(context.repository(), context.course(), context.progress(),
+            Terminal.into(new PrintStream(printed, true, UTF_8)));
+        start.runOn(TaskRoute.through(context.course().ownBrokerLabs().get(0), quiet).orElseThrow());
+        return printed.toString(UTF_8).lines().toList();
     }
 
     /** Takes over what a pull may have brought. Returns what the learner has to sort out before anything is tested. */
@@ -45,7 +143,7 @@ final class WatchedProject {
     }
 
     boolean hasChangedLab() {
-        return !labOfProject().equals(firstLab) && ProjectCheck.before(lab, context).isEmpty();
+        return !labOfProject().equals(firstStop.map(Stop::lab)) && ProjectCheck.before(lab, context).isEmpty();
     }
 
     private Optional<Integer> labOfProject() {

@@ -1,5 +1,8 @@
 /**
  * Commands for learners: the course, starting and checking a lab, hints, solutions, the original files, the moment, and which
  * code is the learner's.
+ *
+ * <p>To follow the screen of {@code lab watch}, begin with {@code WatchState}. {@code SaveJudge} decides what runs after a save,
+ * and {@code WatchSession} connects the two.
  */
 package brokerfromscratch.lab.learner;

@@ -19,7 +19,7 @@ final class CommandGroups implements IHelpSectionRenderer {
 
         We recommend that you build the small broker, task by task:
           start --tasks   Begins the route and gives you the first task.
-          watch           Tests your task whenever you save.
+          watch           Shows your task and tests it whenever you save.
           hint            Helps when you're stuck.
           check           Checks your step or lab, and shows a Kafka client using it.
           start           Goes on to the next task.

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
  * @param verdicts     the tests of printed code, if a whole lab was tested, and then the tasks
  */
 public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
-    public static final String DOES_NOT_COMPILE = "Your code does not compile yet";
-
+    private static final String DOES_NOT_COMPILE = "Your code does not compile yet";
     private static final String INDENT = " ".repeat(10);
 
     public boolean compiles() {

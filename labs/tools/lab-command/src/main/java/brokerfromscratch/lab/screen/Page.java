@@ -17,14 +17,25 @@ public record Page(String title, List<String> text, int opensAt, int scrolled) {
         this(title, List.copyOf(text), opensAt, 0);
     }
 
-    public Page scrolledBy(int rows, Window window) {
+    /** Returns this page after a key, which may have scrolled it. */
+    public Page after(int key, Window window) {
+        return switch (key) {
+            case FullScreen.DOWN, 'j' -> scrolledBy(1, window);
+            case FullScreen.UP, 'k' -> scrolledBy(-1, window);
+            case FullScreen.PAGE_DOWN, ' ' -> turned(1, window);
+            case FullScreen.PAGE_UP, 'b' -> turned(-1, window);
+            default -> this;
+        };
+    }
+
+    Page scrolledBy(int rows, Window window) {
         var from = rows(text.subList(0, opensAt), window).size();
         var top = Math.max(0, Math.min(top(window) + rows, lastTop(window)));
         return new Page(title, text, opensAt, top - from);
     }
 
     /** Moves by whole windows. One row stays visible. */
-    public Page turned(int pages, Window window) {
+    Page turned(int pages, Window window) {
         return scrolledBy(pages * Math.max(1, window.room(KEYS) - 1), window);
     }
 

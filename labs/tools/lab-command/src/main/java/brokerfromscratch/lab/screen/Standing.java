@@ -73,11 +73,6 @@ public record Standing(LabReport report, Path home, Set<String> before) {
         return new Standing(report, home, holding());
     }
 
-    /** Returns true if no check could run, or one didn't pass. */
-    public boolean isRed() {
-        return report.problem() != null || next().isPresent();
-    }
-
     boolean isFirstWin() {
         return before.isEmpty() && isWin();
     }

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The screen of {@code lab watch}: what has just turned green, the requirement that is next, and at most one failure. */
+/**
+ * The screen of {@code lab watch} for a learner who doesn't go task by task: what has just turned green, the requirement that is
+ * next, and at most one failure.
+ */
 public final class WatchScreen {
     private static final String KEYS = "h hint   s step   c chapter   r report   m moment   n next lab   q quit";
-    private static final int LEAST_HEADING = 3;     // lines
 
     private final Standing standing;
     private final LabReport report;
@@ -44,33 +46,24 @@ public final class WatchScreen {
     }
 
     /**
-     * The parts of a task's screen, from top to bottom.
+     * Returns the screen for a step's quick tests.
      *
-     * @param heading    the step, or what {@code lab} said when it brought the task; its beginning makes room for the verdicts
      * @param afterwards what to do next; it stands above the verdicts, so that a long story can't push it out
      */
-    public record TaskText(List<String> heading, String afterwards, List<String> verdicts) {}
-
-    /** Returns the screen for a step's tasks and their quick tests. */
-    public static List<Line> ofTasks(Standing standing, TaskText text, String status, Window window) {
+    public static List<Line> ofQuickTests(Standing standing, RulesReport tests, String afterwards, String status, Window window) {
         var screen = new WatchScreen(standing, List.of(), window);
-        screen.fill(text);
+        screen.fill(tests, afterwards);
         return window.frame(screen.title(), screen.body, status, KEYS.replace("n next lab", "n next"));
     }
 
-    private void fill(TaskText text) {
+    private void fill(RulesReport tests, String afterwards) {
         var room = window.room(KEYS);
-        body.add(Line.EMPTY);
-        if (!text.afterwards().isEmpty()) {
-            add(Tone.STRONG, text.afterwards() + "\n");
+        var step = report.lab().step(tests.verdicts().get(0).task().step());
+        add(Tone.PLAIN, "Step %d: %s\n".formatted(step.number(), step.title()));
+        if (!afterwards.isEmpty()) {
+            add(Tone.STRONG, afterwards + "\n");
         }
-        text.verdicts().forEach(line -> add(toneOf(line), line));
-        var heading = Line.of(Tone.PLAIN, String.join("\n", text.heading()), window.width());
-        var shown = Math.min(heading.size(), Math.max(LEAST_HEADING, room - body.size()));
-        body.addAll(0, heading.subList(heading.size() - shown, heading.size()));
-        if (shown < heading.size()) {
-            body.set(0, new Line(Tone.FAINT, "Press r for all that has changed."));
-        }
+        tests.lines().forEach(line -> add(toneOf(line), line));
         if (body.size() > room) {
             body.set(room - 1, new Line(Tone.FAINT, "Press r for the rest."));
         }
@@ -80,7 +73,7 @@ public final class WatchScreen {
         if (verdict.startsWith("ok ")) {
             return Tone.GOOD;
         }
-        return verdict.startsWith("FAILED ") || verdict.equals(RulesReport.DOES_NOT_COMPILE) ? Tone.BAD : Tone.PLAIN;
+        return verdict.startsWith("FAILED ") ? Tone.BAD : Tone.PLAIN;
     }
 
     private Line title() {
@@ -121,11 +114,11 @@ public final class WatchScreen {
         var lines = ReportText.of(report, standing.home(), false, false, window.symbols());
         add(Tone.BAD, lines.get(0).replaceFirst(" {2,}\\S+$", "") + "\n");
         lines.stream().skip(1).forEach(line -> add(Tone.PLAIN, line));
-        body.addAll(differencesIn(window.room(KEYS) - body.size()));
+        body.addAll(differencesIn(differences, window.room(KEYS) - body.size(), window));
     }
 
     /** Cuts the comparison between two of its entries, whose listings are indented further. */
-    private List<Line> differencesIn(int room) {
+    static List<Line> differencesIn(List<String> differences, int room, Window window) {
         var lines = differences.stream().flatMap(line -> Line.of(Tone.PLAIN, line, window.width()).stream()).toList();
         if (lines.size() <= room || lines.isEmpty()) {
             return lines;
@@ -187,8 +180,7 @@ public final class WatchScreen {
     }
 
     private void banner(String words) {
-        var edge = "*".repeat(Math.min(window.width(), words.length() + 8));
-        add(Tone.BANNER, edge + "\n" + (edge.length() < words.length() + 8 ? words : "*   " + words + "   *") + "\n" + edge);
+        body.addAll(window.banner(words));
         body.add(Line.EMPTY);
     }
 
@@ -215,7 +207,7 @@ public final class WatchScreen {
                 + (rule.isPresent() && !check.breaksAnother() ? ": " + check.title() : ""));
             var failure = new Failure(check, report.judge() instanceof OutsideRun, window.width());
             var room = window.room(KEYS) - body.size();
-            var compared = differencesIn(room * 2 / 3);
+            var compared = differencesIn(differences, room * 2 / 3, window);
             body.addAll(failure.in(room - compared.size()));
             body.addAll(compared);
             if (check.output().isEmpty()) {

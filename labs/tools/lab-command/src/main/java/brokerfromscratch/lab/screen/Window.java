@@ -38,6 +38,12 @@ public record Window(int width, int height, boolean symbols) {
             .map(line -> new Line(line.tone(), line.text().strip())).toList();
     }
 
+    List<Line> banner(String words) {
+        var edge = "*".repeat(Math.min(width, words.length() + 8));
+        var middle = edge.length() < words.length() + 8 ? words : "*   " + words + "   *";
+        return Line.of(Tone.BANNER, edge + "\n" + middle + "\n" + edge, width);
+    }
+
     String tick() {
         return symbols ? "\u2713" : "+";
     }

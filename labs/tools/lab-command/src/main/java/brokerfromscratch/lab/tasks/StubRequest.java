@@ -3,10 +3,12 @@ package brokerfromscratch.lab.tasks;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.TaskText;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Task;
 import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.Place;
 import brokerfromscratch.lab.project.ReaderProject;
 import brokerfromscratch.lab.project.Stop;
@@ -104,6 +106,9 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
         terminal.say("%s is a stub again. The rest of your project hasn't changed.", Verdict.titleOf(task));
         terminal.say("  open    %s:%d", context.repository().show(lab.sourceRoot().resolve(task.path())),
             lab.shared().read().lineOf(task));
+        if (context.hasPace(Pace.TASKS)) {
+            TaskText.of(task, context.course()).printTo(terminal);
+        }
         terminal.say("  then    %s", LearnerContext.type("check", task.lab(), task.step(), RulesRun.OPTION));
         terminal.say("  book    %s    has the task in step %d", LearnerContext.type("book", task.lab()), task.step());
     }

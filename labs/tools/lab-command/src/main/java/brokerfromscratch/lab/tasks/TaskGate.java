@@ -3,6 +3,7 @@ package brokerfromscratch.lab.tasks;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerProject;
+import brokerfromscratch.lab.course.TaskText;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
@@ -29,6 +30,7 @@ record TaskGate(LearnerContext context, Stop here) {
         }
         if (!unwritten.isEmpty()) {
             project.syntaxErrors().values().forEach(place -> say("%s has a syntax error: %s", place.fileAndLine(), place.text()));
+            TaskText.of(unwritten.get(0), context.course()).printTo(context.terminal());
         } else if (!passed.unproven().isEmpty()) {
             test(passed);
         }

@@ -19,19 +19,19 @@ import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
+import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.tasks.Outlook.Way;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Leads a learner through labs 31 to 38 task by task. It stops at each step that has a task, and at the end of each lab, where
  * {@code lab check} runs the stock clients. Where it goes next depends only on the project and its record.
  */
 public final class TaskRoute {
-    /** For a lab whose own checks are green, after a jump. */
-    public static final String NOT_DONE_YET = "The lab will count as done once the earlier ones have passed.";
-
     private final LearnerContext context;
     private final Progress progress;
     private final OwnBrokerProject shared;
@@ -81,6 +81,11 @@ public final class TaskRoute {
     /** Returns the job for a lab's own steps and moment. That is all the learner has to wait for. */
     public static CheckJob alone(CheckJob job) {
         return job.withJudge(((OutsideRun) job.judge()).withoutEarlierLabs());
+    }
+
+    /** Returns the advice for a lab whose own checks have passed after a jump. */
+    public static String notDoneYet(String lab) {
+        return "The lab will count as done once the earlier ones have passed: " + LearnerContext.type("check", lab);
     }
 
     // ---- where the learner is ----
@@ -138,13 +143,25 @@ public final class TaskRoute {
 
     /** Returns true if {@link #goOn} would bring new code without waiting for a task. */
     public boolean canGoOn() {
-        if (mishap().isPresent()) {
-            return false;
-        }
+        return mishap().isEmpty() && Set.of(Way.LACKS_CODE, Way.OPEN).contains(way());
+    }
+
+    /** Returns where the learner can go from a lab. Call it after the verdicts of these quick tests have been saved. */
+    public Outlook outlook(CourseLab lab, RulesReport tested) {
+        var way = way();
+        return new Outlook(way, TaskHelp.solvedIn(tested, shared.read()),
+            way == Way.TASK_PENDING ? Optional.empty() : example().inWords(), progress.lab(lab.lab()).isFinished(),
+            way == Way.END_OF_LAB ? nextStep(context).asParagraph() : "");
+    }
+
+    private Way way() {
         if (shared.read().isIncomplete()) {
-            return true;
+            return Way.LACKS_CODE;
         }
-        return pending().isEmpty() && next().isPresent();
+        if (!pending().isEmpty()) {
+            return Way.TASK_PENDING;
+        }
+        return next().isPresent() ? Way.OPEN : Way.END_OF_LAB;
     }
 
     /** Returns the tasks that would get our answers on the way to a later lab. */
@@ -261,6 +278,14 @@ public final class TaskRoute {
             } else {
                 stayAt(here);
             }
+        }
+    }
+
+    /** The same for a caller that has just run the quick tests itself. It does nothing unless {@link #canGoOn}. */
+    public void goOnWithoutTests() throws IOException {
+        if (canGoOn()) {
+            var target = shared.read().isIncomplete() ? here() : next().orElseThrow();
+            new TaskStart(context, StartRequest.onward(target, false)).run(LearnerContext.type("start"));
         }
     }
 

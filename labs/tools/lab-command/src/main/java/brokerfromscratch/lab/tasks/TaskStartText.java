@@ -5,6 +5,7 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.course.TaskText;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Task;
 import brokerfromscratch.lab.project.Analysis;
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
  */
 public record TaskStartText(LearnerContext context, Passed before, Stop target, Predicate<Piece> isCurrent) {
     private static final int SHOWN_CHARACTERS = 90;
+    private static final String COPIED = "A copy of all your sources is in";
+    private static final String ARRIVED = "Your project has the code up to the end of this step.";
 
     String refusal(Move move, String command) {
         var lines = new ArrayList<>(List.of("nothing has changed, because your code and ours for step %s can't be combined:"
@@ -80,13 +83,12 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     void sayWhatHappened(Move move, List<Piece> returned, Optional<Path> copy, boolean hasRestored) {
         var project = before.project();
-        copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
+        copy.ifPresent(folder -> say(COPIED + "%n  %s", context.repository().show(folder)));
         if (project.position().isRecorded() && !project.position().behind().isEmpty()) {
             say("These files were from an earlier step or release, and now have what they lacked: %s",
                 names(project.position().behind()));
         }
-        say(hasRestored ? "The given code is restored, up to the end of this step."
-            : "Your project has the code up to the end of this step.");
+        say(hasRestored ? "The given code is restored, up to the end of this step." : ARRIVED);
         sayTasks(move, returned);
         move.renamings().forEach(each -> say("Your %s in %s was renamed to %s, so that our code fits.", each.from(),
             StarterFiles.simple(each.path()), each.to()));
@@ -186,6 +188,9 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
             say("  write   %s%s", Verdict.titleOf(task), piece);
             say("  open    %s:%d", context.repository().show(lab.sourceRoot().resolve(task.path())),
                 stub < 0 ? project.lineOf(task) : source.substring(0, stub).lines().count());
+            if (isAtTaskPace) {
+                TaskText.of(task, context.course()).printTo(context.terminal());
+            }
         }
         var quickTests = LearnerContext.type("check", lab.lab(), step.number(), RulesRun.OPTION);
         if (isAtTaskPace) {
@@ -200,9 +205,12 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         }
     }
 
-    /** Returns what was printed, without the lines whose job the screen of {@code lab watch} does itself. */
+    /** Picks the printed lines that belong above the task in {@code lab watch}: what to read, and then anything unusual. */
     public static List<String> forWatch(List<String> printed) {
-        return printed.stream().filter(line -> !line.matches(" {2}(open|test|then) {4}.*")).dropWhile(String::isBlank).toList();
+        var reading = printed.stream().filter(line -> line.matches(" {2}(read|IDE) {4}.*")).map(String::strip);
+        var unusual = printed.stream().takeWhile(line -> !line.isEmpty())
+            .filter(line -> Stream.of(" ", COPIED, ARRIVED).noneMatch(line::startsWith));
+        return Stream.concat(reading, unusual).toList();
     }
 
     /** The reading includes the steps without a task that were passed over. */

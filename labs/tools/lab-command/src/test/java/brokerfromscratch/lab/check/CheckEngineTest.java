@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +58,20 @@ class CheckEngineTest {
         assertThat(report.checks()).extracting(CheckResult::name).containsExactly("CountCheck.zero", "CountCheck.many");
         assertThat(report.checks()).allMatch(CheckResult::passed).extracting(CheckResult::step).containsOnly(1);
         assertThat(report.check("CountCheck.zero").orElseThrow().title()).isEqualTo("zero it");
+    }
+
+    @Test
+    @DisplayName("stop waiting for another command when they are cancelled, and run nothing")
+    void cancelledWhileWaiting() {
+        var asked = new AtomicInteger();
+        try (var held = WorkLock.on(lab.job().work())) {
+            assertThat(engine.check(lab.job(), new JobListener() {
+                @Override
+                public boolean isCancelled() {
+                    return asked.incrementAndGet() > 2;
+                }
+            }).checks()).isEmpty();
+        }
     }
 
     @Test

@@ -58,7 +58,8 @@ class OwnChecksTest {
     void afterJump() throws Exception {
         beAt(32, 3);
 
-        assertThat(check(32, Status.NOT_RUN)).contains("will count as done", "lab start").doesNotContain("The lab is done");
+        assertThat(check(32, Status.NOT_RUN)).contains("will count as done", "lab check 32", "lab start")
+            .doesNotContain("The lab is done");
 
         assertThat(course.firstScreen()).contains("0 of 8", "-> 33", "Get your next task");
         assertThat(course.say(new StartCommand(), "32")).contains("nothing has changed", "Get your next task");

@@ -4,19 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.screen.Findings.Stage;
 import brokerfromscratch.lab.screen.Line;
+import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -90,28 +92,27 @@ class TaskHelpTest {
     @DisplayName("in lab watch shows the answer only while its announcement is open, and the reasoning only after a pass")
     void keys() throws Exception {
         var lab = context.lab("33");
-        var state = new WatchState(context, lab, lab.check());
+        var project = new WatchedProject(context, lab, null);
+        var state = new WatchState(new TaskView(context, lab.home()), project.assignment());
         assertThat(press(state, "ahqh")).contains("Next comes our answer").doesNotContain("lastSequence()");
         assertThat(press(state, "h")).contains("lastSequence()");
 
         answer(first);
-        state.quickTested(new QuickResult(new RulesReport(List.of(),
-            List.of(verdict(first, Verdict.Kind.PASSED), verdict(second, Verdict.Kind.FAILED))), List.of()), false);
+        var quick = new QuickResult(new RulesReport(List.of(),
+            List.of(verdict(first, Verdict.Kind.PASSED), verdict(second, Verdict.Kind.FAILED))), List.of());
+        state.found(state.latest().with(quick).with(project.outlook(quick)).at(Stage.TESTED));
 
-        assertThat(press(state, "q")).contains("FAILED", "Press a").doesNotContain("clients are next");
+        assertThat(press(state, "q")).contains("FAILED", "Press a").doesNotContain("Press n");
         assertThat(press(state, "a")).contains("lastSequence()", "tempting").doesNotContain("void requireNext");
         assertThat(press(state, "h")).contains("Sequences.requireNext");
     }
 
     @Test
-    @DisplayName("finds a hint and our reasoning for each task in its chapter")
-    void everyTask() {
-        for (var task : course.ownBroker().pieces().tasks()) {
-            var lab = context.course().ownBrokerLab(task.lab());
-            assertThat(Chapter.foldOf(lab, task, "hint")).as(task.id()).isNotEmpty();
-            assertThat(Chapter.foldOf(lab, task, "answer")).as(task.id()).isNotEmpty()
-                .noneMatch(line -> line.contains("answer::"));
-        }
+    @DisplayName("begins with the task's question and requirements, which each form of lab start prints")
+    void printsTask() throws Exception {
+        assertThat(course.say(new StartCommand(), "originalOf")).contains("Is this batch a retry?", "* Several can come again");
+        assertThat(course.say(new StartCommand())).contains("Is this batch a retry?");
+        assertThat(course.say(new StartCommand(), "--stub", "validate")).contains("May this topic be created?");
     }
 
     private void answer(Piece task) throws IOException {
@@ -128,10 +129,10 @@ class TaskHelpTest {
         return course.say(new HintCommand(), words);
     }
 
-    private static String press(WatchState state, String keys) throws IOException {
+    private static String press(WatchState state, String keys) {
         for (var key : keys.toCharArray()) {
-            state.press(key, WINDOW, null);
+            state.press(key, WINDOW);
         }
-        return state.lines(WINDOW).stream().map(Line::text).collect(Collectors.joining("\n"));
+        return state.lines(WINDOW, LocalDateTime.now()).stream().map(Line::text).collect(Collectors.joining("\n"));
     }
 }

@@ -121,7 +121,7 @@ class TwoComputersTest {
     @Test
     @DisplayName("takes a running watch to its lab, once a conflict is resolved")
     void watched() throws Exception {
-        var watched = new WatchedProject(context, context.lab("31"), TaskRoute.current(context));
+        var watched = new WatchedProject(context, context.lab("31"), null);
         start("32");
         var resolved = Files.readString(topics);
 

@@ -3,12 +3,18 @@ package brokerfromscratch.lab.learner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.JobListener;
+import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.screen.Line;
+import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.screen.Window;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -20,14 +26,36 @@ class WatchStateTest {
     private static final Window WINDOW = new Window(79, 24, true);
 
     private SmallCourse course;
-    private WatchState state;
+    private WatchSession session;
+
+    /** Never gets around to a save, so the keys work during the first check. */
+    private static final class Idle implements SaveJudge.Tools {
+        @Override
+        public void onTestThread(Runnable work) {}
+
+        @Override
+        public void onCheckThread(Runnable work) {}
+
+        @Override
+        public QuickResult quickTest(CourseLab lab) {
+            return QuickResult.NONE;
+        }
+
+        @Override
+        public Optional<LabReport> check(CheckJob job, JobListener listener) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void abandonCheck() {}
+    }
 
     @BeforeEach
     void watch(@TempDir Path root) throws IOException {
         course = new SmallCourse(root);
         course.write("book/chapters/02-segments.adoc", "= 02\n\nWhy.\n\n[#step-1]\n== Step 1\n\n" + "How.\n\n".repeat(20));
-        state = new WatchState(LearnerContext.at(course.repository(), Terminal.into(System.out)), course.lab(),
-            course.lab().check());
+        var context = LearnerContext.at(course.repository(), Terminal.into(System.out));
+        session = new WatchSession(new WatchedProject(context, course.lab(), null), new Idle());
     }
 
     @Test
@@ -44,10 +72,10 @@ class WatchStateTest {
         assertThat(press('s')).contains("How.").doesNotContain("Why.");
         assertThat(press('c')).contains("Why.");
         assertThat(press('q')).contains("Lab 02: Segments");
-        assertThat(state.isOver()).isFalse();
+        assertThat(session.ending()).isEmpty();
 
         press('q');
-        assertThat(state.isOver()).isTrue();
+        assertThat(session.ending()).isPresent();
     }
 
     @Test
@@ -55,15 +83,15 @@ class WatchStateTest {
     void next() throws IOException {
         course.addLab("06", "fetch");
         assertThat(press('n')).contains("This lab isn't done");
-        assertThat(state.nextLab()).isEmpty();
+        assertThat(session.ending()).isEmpty();
 
         course.finish();
         press('n');
-        assertThat(state.nextLab().map(CourseLab::lab)).hasValue("06");
+        assertThat(session.ending().orElseThrow().nextLab().map(CourseLab::lab)).hasValue("06");
     }
 
     private String press(char key) throws IOException {
-        state.press(key, WINDOW, null);
-        return state.lines(WINDOW).stream().map(Line::text).collect(Collectors.joining("\n"));
+        session.turn(key, WINDOW);
+        return session.state().lines(WINDOW, LocalDateTime.now()).stream().map(Line::text).collect(Collectors.joining("\n"));
     }
 }

@@ -1,0 +1,226 @@
+package brokerfromscratch.lab.learner;
+
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.screen.Checks;
+import brokerfromscratch.lab.screen.Findings;
+import brokerfromscratch.lab.screen.Findings.Stage;
+import brokerfromscratch.lab.screen.Line;
+import brokerfromscratch.lab.screen.Page;
+import brokerfromscratch.lab.screen.QuickResult;
+import brokerfromscratch.lab.screen.Standing;
+import brokerfromscratch.lab.screen.WatchScreen;
+import brokerfromscratch.lab.screen.Window;
+import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskHelp;
+import brokerfromscratch.lab.tasks.TaskRoute;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The view for the large broker's labs and the small broker's other paces. It celebrates what has turned green since the last
+ * result, so it remembers that result. While the status line says that a save is being checked, the learner can still read it.
+ */
+final class StepView implements WatchView {
+    private final LearnerContext context;
+    private final CourseLab lab;
+    private final Path holdingFile;         // so that a new start does not celebrate old wins
+    private Standing standing;
+    private List<String> differences = List.of();
+    private QuickResult quick = QuickResult.NONE;
+
+    StepView(LearnerContext context, CourseLab lab, CheckJob job) throws IOException {
+        this.context = context;
+        this.lab = lab;
+        this.holdingFile = Files.createDirectories(context.repository().root().resolve("target/lab"))
+            .resolve("holding-" + lab.lab() + ".txt");
+        var holding = new HashSet<>(Files.exists(holdingFile) ? Files.readAllLines(holdingFile) : Set.<String>of());
+        job.lab().steps().stream().map(LabFile.Step::number).filter(context.progress().lab(lab.lab())::isGreen)
+            .forEach(step -> holding.add(Standing.green(step)));
+        this.standing = new Standing(new LabReport(job.lab(), job.judge(), null, List.of(), 0), lab.home(), holding);
+    }
+
+    // ---- results ----
+
+    /** A win closes the page that is open. After other results, the learner can read on. */
+    @Override
+    public Optional<Page> advance(Findings before, Findings found, Optional<Page> open) {
+        var isTaskSolved = quick.needsWork() && found.quick().hasRun() && !found.quick().needsWork();
+        quick = found.quick();
+        if (found.stage() == Stage.NOT_JUDGED) {
+            return quick.needsWork() ? open : Optional.of(WatchPages.notJudged(found.remarks()));
+        }
+        if (!hasReport(found) || partOf(found) == partOf(before)) {
+            return isTaskSolved ? Optional.empty() : open;
+        }
+        var wasDone = standing.isDone();
+        remember(found, hasReport(before) ? standing.before() : standing.holding());
+        if (showsQuickTests(found)) {
+            return open;
+        }
+        var hasFinished = standing.isDone() && !wasDone;
+        return standing.isWin() || hasFinished ? Optional.empty() : open.filter(page -> !WatchPages.isReport(page));
+    }
+
+    private void remember(Findings found, Set<String> heldBefore) {
+        standing = new Standing(found.checks().orElseThrow().report(), lab.home(), heldBefore);
+        differences = found.remarks();
+        try {
+            Files.write(holdingFile, standing.holding());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void dismissWins() {
+        standing = standing.withoutWins();
+    }
+
+    private static Checks.Part partOf(Findings found) {
+        return found.checks().map(Checks::part).orElse(Checks.Part.STEPS);
+    }
+
+    /** The steps' results are shown as soon as the moment begins, because that takes a while. */
+    private static boolean hasReport(Findings found) {
+        return partOf(found) != Checks.Part.STEPS;
+    }
+
+    /** A failing quick test stays even if the step is green, because a client can't see every fault. */
+    private boolean showsQuickTests(Findings found) {
+        return hasReport(found) ? quick.needsWork() : quick.hasRun();
+    }
+
+    // ---- the main screen ----
+
+    @Override
+    public List<Line> lines(Findings found, String status, Window window) {
+        if (!showsQuickTests(found)) {
+            return WatchScreen.lines(standing, differences, standing.isDone() ? afterLab() : "", status, window);
+        }
+        var offers = notCounting() + (hasReport(found) && standing.isDone() ? afterLab() : offerOfReasoning());
+        return WatchScreen.ofQuickTests(standing, quick.report(), offers.strip(), status, window);
+    }
+
+    private String notCounting() {
+        return quick.failing().stream().filter(Passed.of(context)::isSettled).map(Verdict::titleOf)
+            .map("A green step lets you go on, but %s doesn't count until its quick tests pass.\n"::formatted)
+            .collect(Collectors.joining());
+    }
+
+    private String offerOfReasoning() {
+        return solved().isEmpty() ? "" : "Press a for our answer and our reasoning.\n";
+    }
+
+    private List<Piece> solved() {
+        return quick.hasRun() ? TaskHelp.solvedIn(quick.report(), context.course().ownBroker().read()) : List.of();
+    }
+
+    private String afterLab() {
+        var next = context.course().next(lab.lab(), context.progress())
+            .map(number -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(number).folder()))
+            .orElseGet(() -> TaskRoute.nextStep(context).inOneLine());
+        return offerOfReasoning() + next + (isFinished() ? "" : "\n" + TaskRoute.notDoneYet(lab.lab()));
+    }
+
+    private boolean isFinished() {
+        return context.progress().lab(lab.lab()).isFinished();
+    }
+
+    // ---- the status line ----
+
+    @Override
+    public String status(Findings found, LocalDateTime now) {
+        if (found.stage() == Stage.NOT_JUDGED) {
+            return "The checks weren't judged. Save a file to try again.";
+        }
+        return switch (partOf(found)) {
+            case STEPS -> duringSteps(found);
+            case MOMENT -> "The moment is running ...";
+            case EARLIER_LABS -> found.checks().flatMap(Checks::lastGreenLab)
+                .map("Lab %s is still green. Checking ..."::formatted).orElse("The earlier labs' checks are running ...");
+            case ENDED -> "Checked at %s: %s. Save a file to check again.".formatted(found.time(), verdict());
+        };
+    }
+
+    private String duringSteps(Findings found) {
+        if (found.quick().needsWork()) {
+            return "Not yet: %s. The step's check runs anyway ...".formatted(found.quick().inWords());
+        }
+        return found.checks().filter(any -> lab instanceof OwnBrokerLab).flatMap(Checks::lastGreenStep)
+            .map("Step %d is green. Checking ..."::formatted)
+            .orElse(found.quick().hasRun() ? "Kafka's clients are next ..." : "Checking ...");
+    }
+
+    private String verdict() {
+        if (quick.needsWork()) {
+            return quick.inWords();
+        } else if (standing.report().problem() != null) {
+            return "no check could run";
+        } else if (standing.isDone()) {
+            return isFinished() ? "the lab is done" : "all is green";
+        }
+        return standing.step().map(step -> "step " + step.number() + " is open").orElse("the moment is open");
+    }
+
+    @Override
+    public Optional<String> refusal(int key, Findings found, LocalDateTime now) {
+        if (key == 'h') {
+            return Optional.of(showsQuickTests(found) && !quick.needsWork() ? "No task is open or failing."
+                : "There's no hint for this one. Press c to see if the chapter helps.").filter(any -> hints().isEmpty());
+        }
+        if (!isFinished()) {
+            return Optional.of("This lab isn't done yet. To start another: " + LearnerContext.type("start", "NN"));
+        }
+        return context.course().next(lab.lab(), context.progress()).isPresent() ? Optional.empty()
+            : Optional.of("No labs are left on this route.");
+    }
+
+    // ---- pages ----
+
+    @Override
+    public Optional<Page> pageFor(int key, Findings found, Optional<Page> open, Window window) {
+        return switch (key) {
+            case 'h' -> hints().map(hints -> WatchPages.nextHint(hints, open));
+            case 'a' -> WatchPages.reasoning(solved(), context.course());
+            case 's', 'c' -> Optional.of(chapter(key == 's'));
+            case 'r' -> Optional.of(report(found, window));
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<Hints> hints() {
+        return standing.step().map(step -> Hints.ofStep(context, lab, step)).filter(hints -> !hints.all().isEmpty());
+    }
+
+    private Page chapter(boolean atStep) {
+        var step = standing.step().filter(open -> atStep || !standing.isDone()).map(LabFile.Step::number).orElse(0);
+        return WatchPages.chapter(lab, step, step == 0 ? "" : standing.next().map(CheckResult::broken).orElse(""), atStep);
+    }
+
+    private Page report(Findings found, Window window) {
+        var lines = new ArrayList<>(quick.hasRun() ? quick.report().lines() : List.<String>of());
+        if (!quick.hasRun() || hasReport(found)) {
+            lines.addAll(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
+            lines.addAll(differences);
+        }
+        return WatchPages.report(lines, LearnerContext.type("check", lab.lab()));
+    }
+}

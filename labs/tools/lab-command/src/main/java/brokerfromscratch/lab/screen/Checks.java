@@ -1,0 +1,58 @@
+package brokerfromscratch.lab.screen;
+
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.Status;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * How far the checks of one save have come.
+ *
+ * @param running empty once they have ended
+ * @param wanted  how many of them run if none fails
+ */
+public record Checks(LabReport report, Optional<CheckResult> running, long wanted) {
+    /** The parts of a run, in their order. */
+    public enum Part { STEPS, MOMENT, EARLIER_LABS, ENDED }
+
+    public static Checks of(CheckJob job, LabReport report, Optional<CheckResult> running) {
+        return new Checks(report, running, report.checks().stream().filter(job::wants).count());
+    }
+
+    public Part part() {
+        if (running.isEmpty()) {
+            return Part.ENDED;
+        }
+        if (running.get().isOfEarlierLab()) {
+            return Part.EARLIER_LABS;
+        }
+        return running.get().isMoment() ? Part.MOMENT : Part.STEPS;
+    }
+
+    public Optional<Integer> lastGreenStep() {
+        return report.checks().stream().map(CheckResult::step).filter(report::isGreen).reduce((first, second) -> second);
+    }
+
+    /** Returns the number of the last earlier lab whose checks have all passed again. */
+    public Optional<String> lastGreenLab() {
+        var byLab = report.checks().stream().filter(CheckResult::isOfEarlierLab)
+            .collect(Collectors.groupingBy(CheckResult::earlierLab));
+        return byLab.keySet().stream().filter(lab -> byLab.get(lab).stream().allMatch(CheckResult::passed))
+            .max(Comparator.naturalOrder());
+    }
+
+    long ended() {
+        return report.checks().stream().filter(check -> check.status() != Status.NOT_RUN).count();
+    }
+
+    public Optional<CheckResult> failure() {
+        return report.checks().stream().filter(check -> check.status() != Status.NOT_RUN && !check.passed()).findFirst();
+    }
+
+    boolean isRed() {
+        return report.problem() != null || failure().isPresent();
+    }
+}
