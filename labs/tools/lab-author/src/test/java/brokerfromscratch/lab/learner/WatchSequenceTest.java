@@ -124,7 +124,7 @@ class WatchSequenceTest implements SaveJudge.Tools {
         assertThat(screen()).doesNotContain("ok Journal", "FAILED");
         tested();
         assertThat(results()).doesNotExist();
-        assertThat(checked(Status.PASSED, 1, 2, 3, 4, MOMENT)).contains("You have finished lab 33", "passed: ", "lab check 33");
+        assertThat(checked(Status.PASSED, 1, 2, 3, 4, MOMENT)).contains("You have finished lab 33");
     }
 
     @Override

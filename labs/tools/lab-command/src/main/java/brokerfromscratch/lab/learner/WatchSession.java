@@ -4,6 +4,7 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.Snapshot;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.screen.Findings;
 import brokerfromscratch.lab.screen.Findings.Stage;
 import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.screen.Window;
@@ -149,7 +150,11 @@ final class WatchSession implements AutoCloseable {
             moment.close();
             judge.deleteResults();
             var news = WatchedProject.quietly(TaskRoute::goOnWithoutTests, project.context());
-            events.add(() -> judgeFiles(news));
+            var assignment = project.assignment();
+            events.add(() -> {
+                state.found(Findings.of(state.latest().save(), assignment));    // or the old task would reappear for a moment
+                judgeFiles(news);
+            });
         } catch (LabException refusal) {
             events.add(() -> {
                 judgeFiles(List.of());

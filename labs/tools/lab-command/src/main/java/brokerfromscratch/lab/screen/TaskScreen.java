@@ -28,6 +28,7 @@ public record TaskScreen(Findings found, Path home, Window window) {
     private static final String KEYS = "t task   h hint   s step   c chapter   r report   m moment   n next   q quit";
     private static final String MORE_IN_REPORT = "Press r for the rest.";
     private static final String MORE_IN_TASK = "Press t for the whole task.";
+    private static final String NOT_COUNTING = " doesn't count until it passes";
     private static final int MOST_NEWS = 2;         // lines
     private static final int MOST_EARLIER_TASKS = 2;
 
@@ -72,12 +73,13 @@ public record TaskScreen(Findings found, Path home, Window window) {
         var title = Verdict.titleOf(task);
         var verdict = found.quick().verdictOn(task).orElse(new Verdict(task, title, List.of()));
         var test = verdict.decisive();
+        var isLeftBehind = found.quick().leftBehind().contains(task);
         return switch (verdict.kind()) {
             case PASSED -> text(Tone.GOOD, verdict.inWords());
-            case FAILED -> text(Tone.BAD, "FAILED  " + title
-                + (found.quick().leftBehind().contains(task) ? " doesn't count until it passes" : ""));
+            case FAILED -> text(Tone.BAD, "FAILED  " + title + (isLeftBehind ? NOT_COUNTING : ""));
             case OPEN -> text(Tone.PLAIN, "open    " + title + " is not written yet: " + withoutFolder(test.story().get(0)));
-            case NEEDS_TASK -> text(Tone.PLAIN, "waits   " + title + " needs " + Verdict.titleOf(test.stub()) + " first");
+            case NEEDS_TASK -> text(Tone.PLAIN, "waits   " + title
+                + (isLeftBehind ? NOT_COUNTING : " needs " + Verdict.titleOf(test.stub()) + " first"));
             case CANNOT_RUN -> text(Tone.FAINT, "...     " + title);
         };
     }
