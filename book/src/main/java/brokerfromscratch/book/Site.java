@@ -14,6 +14,7 @@ final class Site {
     private final Path root;
     private final Path target;
     private final Problems problems = new Problems();
+    private final Problems problemsInCode = new Problems();         // a second thread begins these
 
     private Site(Path root, Path target) {
         this.root = root;
@@ -57,40 +58,43 @@ final class Site {
         var sources = Sources.of(root);
         var pictures = target.resolve("pictures");
         Pictures.copy(sources, pictures);
-        var colouring = CompletableFuture.runAsync(() -> colourSolutions(pictures));
+        var forCode = CompletableFuture.supplyAsync(() -> colourSolutions(pictures));
+        var manuals = Manuals.read(root);
         try (var press = PageRenderer.forPages(root, pictures, problems)) {
-            make(sources, Manuals.read(root), press, colouring);
+            var printed = printed(press, sources, manuals);
+            try (var codePress = forCode.join()) {
+                make(sources, manuals, printed, codePress);
+            }
         }
     }
 
     /**
      * Fills the {@link ListingCache} while the main thread converts the book, because the brokers' sources are most of the
-     * site's pages. A listing with a problem isn't cached, so the main thread still reports it.
+     * site's pages. Returns its renderer, for the other files.
      */
-    private void colourSolutions(Path pictures) {
+    private PageRenderer colourSolutions(Path pictures) {
+        var press = PageRenderer.forListings(root, pictures, problemsInCode);
         var files = new LinkedFiles(root);
         files.folder(Path.of("solutions"));
-        try (var press = PageRenderer.forListings(root, pictures, new Problems())) {
-            files.filePages(press::listing);
-        }
+        files.filePages(press::listing);
+        problemsInCode.take();                      // such a listing isn't cached, so its page reports the problem again
+        return press;
     }
 
-    private void make(Sources sources, Manuals manuals, PageRenderer press, CompletableFuture<Void> colouring)
-            throws IOException {
+    private void make(Sources sources, Manuals manuals, List<Page> printed, PageRenderer codePress) throws IOException {
         var files = new LinkedFiles(root);
-        var printed = printed(press, sources, manuals);
         var links = new Links(sources, printed, files, problems);
         var pages = printed.stream().map(links::resolved).toList();
-        colouring.join();
-        var code = files.filePages(press::listing);
-        problems.exitIfAny();
-
         var book = pages.subList(0, sources.pages().size());
         var ofManuals = pages.subList(book.size(), pages.size());
-        var site = emptySite();
         var spoilers = Spoilers.read(root);
         var searchIndex = CompletableFuture.supplyAsync(() -> SearchIndex.script(
             book.stream().map(spoilers::removedFrom).toList(), ofManuals.stream().map(spoilers::removedFrom).toList()));
+        var code = files.filePages(codePress::listing);
+        problems.addAll(problemsInCode.all());
+        problems.exitIfAny();
+
+        var site = emptySite();
         writeBook(book, new Navigation(sources, book, ofManuals.get(0)), site);
         var navigation = new ManualNavigation(manuals, ofManuals.get(0), files);
         for (var page : Stream.of(ofManuals, files.folderPages(), code).flatMap(List::stream).toList()) {
