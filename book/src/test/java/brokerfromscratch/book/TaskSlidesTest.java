@@ -122,7 +122,8 @@ class TaskSlidesTest {
 
             assertThat(deck.slides()).filteredOn(slide -> slide.id().equals("moment"))
                 .map(slide -> slide.source().substring(0, slide.source().indexOf("[.notes]"))).singleElement().asString()
-                .contains("[.command]\n" + (isInLastStep ? "Read the result in" : start + "` and then look at") + " `./lab watch`")
+                .contains("[.command]\n" + (isInLastStep ? "Read the result in" : start + "` and then look at")
+                    + " `./lab watch`")
                 .containsSubsequence("Behind?", catchUp, start + " --tasks --ours`", "`watch`?* Run `./lab check")
                 .matches(text -> text.contains("In this lab without") != deck.number().equals("38"));
         }
