@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class OwnBrokerTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("can keep another answer to every task up to the last step")
     void keepsAll() throws Exception {
         var course = course(root);
@@ -108,6 +110,7 @@ class OwnBrokerTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("keeps an answer with its helpers and imports, until the learner catches up without a green step")
     void keepsAnswers() throws Exception {
         var course = course(root);
@@ -132,6 +135,7 @@ class OwnBrokerTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("isn't replaced while an answer has a syntax error, and catching up then keeps the green answers")
     void halfAnAnswer() throws Exception {
         var course = course(root);
@@ -163,6 +167,7 @@ class OwnBrokerTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("is compared with a step's solution, which shows each changed file with its imports")
     void solution() throws Exception {
         var course = course(root);
