@@ -50,6 +50,7 @@ record FailureRun(Failure failure) {
         BrokerCleanup.stopping(cluster.brokers());                  // after Ctrl-C
         try {
             cluster.start();
+            cluster.awaitAllBrokers();
             try (var clients = Clients.of(cluster.bootstrapServers())) {
                 return observe(cluster, clients, values);
             }

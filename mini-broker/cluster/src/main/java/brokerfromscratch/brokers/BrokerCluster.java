@@ -3,6 +3,7 @@ package brokerfromscratch.brokers;
 import brokerfromscratch.brokers.ClusterPlan.Member;
 import brokerfromscratch.brokers.admin.DirectRequests;
 import brokerfromscratch.brokers.admin.Topics;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.testkit.Cluster;
 import java.io.File;
@@ -212,14 +213,29 @@ public class BrokerCluster implements Cluster {
         }
     }
 
+    /**
+     * Waits until each node knows all the others. A new cluster needs this before its first replicated topic, because a node
+     * that is ready may not have read the last registration yet. The nodes must answer without a login.
+     */
+    public void awaitAllBrokers() {
+        if (!isReplicated()) {
+            return;
+        }
+        try {
+            new Topics(new DirectRequests(brokerIds(), id -> node(id).port(), null)).awaitAllBrokers();
+        } catch (IllegalStateException timeout) {
+            throw new BrokerFailure(timeout.getMessage() + (isTemporary ? "" : ". The logs are in " + folder));
+        }
+    }
+
     /** @param canAsk false if the nodes answer only after a login or a TLS handshake */
     void startOrClose(List<Integer> latecomers, boolean canAsk) {
         Runtime.getRuntime().addShutdownHook(atExit);
         try {
             attempt(() -> start(brokerIds().stream().filter(id -> !latecomers.contains(id)).toList()));
             attempt(() -> start(latecomers));
-            if (isReplicated() && canAsk) {
-                new Topics(new DirectRequests(brokerIds(), id -> node(id).port(), null)).awaitAllBrokers();
+            if (canAsk) {
+                awaitAllBrokers();
             }
         } catch (RuntimeException | Error e) {
             close();

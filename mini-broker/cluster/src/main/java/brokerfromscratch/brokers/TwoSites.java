@@ -73,6 +73,7 @@ public final class TwoSites implements AutoCloseable {
     public void startBrokers() throws IOException {
         for (var site : both()) {
             site.cluster().start();
+            site.cluster().awaitAllBrokers();
         }
     }
 

@@ -61,6 +61,7 @@ class ZooKeeperKillsCheck {
             ensemble.connect());
         ensemble.start();
         cluster.start();
+        cluster.awaitAllBrokers();
         clients = Clients.of(cluster.bootstrapServers());
     }
 

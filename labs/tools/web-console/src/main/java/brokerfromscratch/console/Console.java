@@ -73,6 +73,7 @@ final class Console implements AutoCloseable {
         for (var broker : three.brokers()) {
             broker.awaitReady();
         }
+        three.awaitAllBrokers();
         connect(three.bootstrapServers(), Login.NONE);
         topics.create(new NewTopic("readings", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))),
             new NewTopic("greetings", 3, (short) 3));

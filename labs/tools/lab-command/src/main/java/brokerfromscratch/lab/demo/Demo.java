@@ -105,6 +105,7 @@ public final class Demo {
     private void startBrokers() throws IOException {
         var began = System.nanoTime();
         cluster.start();
+        cluster.awaitAllBrokers();
         for (var broker : cluster.brokers()) {
             terminal.tell("broker", "process %d at %s, started in %.1f s", broker.pid(), broker.bootstrapServers(),
                 (System.nanoTime() - began) / 1e9);

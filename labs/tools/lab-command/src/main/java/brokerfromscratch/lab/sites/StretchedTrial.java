@@ -43,6 +43,7 @@ final class StretchedTrial implements Trial {
 
     private static Cost loseOne(BrokerCluster cluster) throws IOException, InterruptedException, ExecutionException {
         cluster.start();
+        cluster.awaitAllBrokers();
         var bootstrapServers = cluster.bootstrapServers();
         var lost = cluster.broker(createTopicAtController(bootstrapServers));
         var gateway = new Gateway("gateway", TOPIC, bootstrapServers, null);
