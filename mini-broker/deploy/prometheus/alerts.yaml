@@ -1,4 +1,5 @@
 # Alerts for mini-broker and for Apache Kafka, if the exporter has the rules of config/jmx-exporter.yaml.
+# Call the job `kafka`, and include Kafka's controller nodes: only they have the metrics of the controller.
 # One job is one cluster. The console evaluates this file, too; its class Alerts describes the forms of `expr` that it knows.
 #
 #   promtool test rules alerts-test.yaml
