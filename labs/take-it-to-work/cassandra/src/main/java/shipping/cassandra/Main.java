@@ -2,9 +2,12 @@ package shipping.cassandra;
 
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.DriverException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,9 +17,10 @@ import org.apache.kafka.common.KafkaException;
 public final class Main {
     private static final String USAGE = """
         Usage: java -jar target/sink.jar KAFKA CASSANDRA TABLE [--crash]
-          KAFKA, CASSANDRA    their addresses, as HOST:PORT
+          KAFKA, CASSANDRA    their addresses, as HOST:PORT, with commas between several servers
           TABLE               by_record, or by_arrival, which stores a repeated record twice
-          --crash             ends the process between its first write and the commit""";
+          --crash             ends the process between its first write and the commit
+        If Cassandra needs a login, set the variables CASSANDRA_USERNAME and CASSANDRA_PASSWORD.""";
     private static final String KEYSPACE = "shipping";
     private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
 
@@ -61,18 +65,36 @@ public final class Main {
     }
 
     /** Connects with the settings in application.conf. */
-    static CqlSession connect(String address) throws IOException {
+    static CqlSession connect(String addresses) throws IOException {
+        try {
+            return builder(System.getenv()).addContactPoints(servers(addresses)).build();
+        } catch (AllNodesFailedException e) {
+            throw new IOException("Can't connect to Cassandra at " + addresses + ". Has it finished starting, and is the"
+                + " login right, if it needs one?" + System.lineSeparator() + e.getMessage(), e);
+        }
+    }
+
+    /** Returns a builder with the login from the environment variables, if they contain one. */
+    static CqlSessionBuilder builder(Map<String, String> variables) {
+        var username = variables.getOrDefault("CASSANDRA_USERNAME", "");
+        var password = variables.getOrDefault("CASSANDRA_PASSWORD", "");
+        if (username.isEmpty() != password.isEmpty()) {
+            throw new IllegalArgumentException("Set both CASSANDRA_USERNAME and CASSANDRA_PASSWORD, or neither.");
+        }
+        return username.isEmpty() ? CqlSession.builder() : CqlSession.builder().withAuthCredentials(username, password);
+    }
+
+    /** Parses a comma-separated list. The driver needs one of these servers to be up, and asks it for the others. */
+    static List<InetSocketAddress> servers(String addresses) {
+        return Stream.of(addresses.split(",", -1)).map(String::strip).map(Main::server).toList();
+    }
+
+    private static InetSocketAddress server(String address) {
         var parts = ADDRESS.matcher(address);
         if (!parts.matches()) {
             throw new IllegalArgumentException("Cassandra's address must be HOST:PORT, but is \"" + address + "\".");
         }
-        var server = new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2)));
-        try {
-            return CqlSession.builder().addContactPoint(server).build();
-        } catch (AllNodesFailedException e) {
-            throw new IOException("Can't connect to Cassandra at " + address + ". Is it running, and has it finished starting?"
-                + System.lineSeparator() + e.getMessage(), e);
-        }
+        return new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2)));
     }
 
     private static Table.Key key(String tableName) {
