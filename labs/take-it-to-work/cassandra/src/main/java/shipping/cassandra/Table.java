@@ -3,6 +3,7 @@ package shipping.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.uuid.Uuids;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
@@ -17,8 +18,8 @@ final class Table implements Sink.Store {
     /** The two tables differ only in their primary key. */
     enum Key {
         // tag::keys[]
-        BY_ARRIVAL("PRIMARY KEY (container, arrived)"),                                  // wrong: new with each attempt
-        BY_RECORD("PRIMARY KEY (container, sent, kafka_partition, kafka_offset)");       // the same with each attempt
+        BY_ARRIVAL("PRIMARY KEY (container, arrived)"),                                  // wrong: new with each delivery
+        BY_RECORD("PRIMARY KEY (container, sent, kafka_partition, kafka_offset)");       // the same with each delivery
         // end::keys[]
 
         private final String definition;
@@ -43,13 +44,19 @@ final class Table implements Sink.Store {
     Table(CqlSession session, String keyspace, Key key) {
         this.session = session;
         var name = keyspace + "." + key.tableName();
-        session.execute("CREATE KEYSPACE IF NOT EXISTS " + keyspace
-            + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
-        session.execute("CREATE TABLE IF NOT EXISTS " + name + " (container text, sent timestamp, kafka_partition int,"
-            + " kafka_offset bigint, reading text, arrived timeuuid, " + key.definition + ")");
+        // Look first, because Cassandra requires the permission to create even when IF NOT EXISTS has nothing to do.
+        var existing = session.getMetadata().getKeyspace(keyspace);
+        if (existing.isEmpty()) {
+            session.execute("CREATE KEYSPACE IF NOT EXISTS " + keyspace
+                + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+        }
+        if (existing.flatMap(found -> found.getTable(key.tableName())).isEmpty()) {
+            session.execute("CREATE TABLE IF NOT EXISTS " + name + " (container text, sent timestamp, kafka_partition int,"
+                + " kafka_offset bigint, reading text, arrived timeuuid, " + key.definition + ")");
+        }
         // tag::insert[]
         insert = session.prepare("INSERT INTO " + name
-            + " (container, sent, kafka_partition, kafka_offset, reading, arrived) VALUES (?, ?, ?, ?, ?, now())");
+            + " (container, sent, kafka_partition, kafka_offset, reading, arrived) VALUES (?, ?, ?, ?, ?, ?)");
         // end::insert[]
     }
 
@@ -69,7 +76,9 @@ final class Table implements Sink.Store {
         var container = record.key() == null || record.key().isEmpty() ? NO_CONTAINER : record.key();
         // tag::bind[]
         var sent = Instant.ofEpochMilli(record.timestamp());
-        session.execute(insert.bind(container, sent, record.partition(), record.offset(), record.value()));
+        var arrived = Uuids.timeBased();                 // not Cassandra's now(), which would change if the driver resends
+        var row = insert.bind(container, sent, record.partition(), record.offset(), record.value(), arrived);
+        session.execute(row.setIdempotent(true));        // all values are fixed, so the driver may resend this row
         // end::bind[]
     }
 }
