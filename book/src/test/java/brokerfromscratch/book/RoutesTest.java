@@ -76,8 +76,8 @@ class RoutesTest {
     @DisplayName("lead on after the exam in one order: in chapter 38's ending, in its signpost, and from page to page")
     void afterTheExam() throws IOException {
         var pages = List.of("12-word-count.adoc", "19-high-availability.adoc", "own-broker-on-kubernetes.adoc",
-            "26-kubernetes.adoc", "03-partition-log.adoc", "11-compaction.adoc", "13-replication.adoc", "15-controller.adoc",
-            "21-transactions.adoc");
+            "26-kubernetes.adoc", "03-partition-log.adoc", "11-compaction.adoc", "13-replication.adoc", "14-leader-epochs.adoc",
+            "15-controller.adoc", "21-transactions.adoc", "22-read-committed.adoc");
 
         assertThat(section("outline.adoc", "Volume 1. Build a broker")).containsSubsequence(pages);
         assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages.subList(0, 4))

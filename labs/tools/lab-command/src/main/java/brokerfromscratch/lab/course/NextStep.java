@@ -66,6 +66,14 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
         return context.course().next(lab, context.progress()).map(this::before).or(this::endOfRoute).orElse("");
     }
 
+    /** Returns the lab that follows one that is done. After a route's finale, it is empty if a page comes first. */
+    public Optional<String> labAfter(String lab) {
+        var progress = context.progress();
+        return context.course().next(lab, progress).or(() -> context.course().route(progress)
+            .filter(route -> route.isFinalePassed(progress) && route.laterLabs().contains(lab))
+            .flatMap(route -> new RouteEnd(context, route).nextOffers().stream().findFirst()).flatMap(Route.Offer::lab));
+    }
+
     private String before(String next) {
         var followsProject = context.hasPace(Pace.TASKS) && context.lab(next) instanceof OwnBrokerLab
             && context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
@@ -86,8 +94,9 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
     private String afterFinale(Route route) {
         var offers = new RouteEnd(context, route).nextOffers().stream()
             .map(offer -> offer.purpose() + ": " + LearnerContext.type(offer.command())).collect(Collectors.joining(", then "));
+        var end = route.laterLabs().isEmpty() ? "" : " All labs after it are done, too, so this is the end of the course.";
         return " You have finished %s.%s To show your work: %s"
-            .formatted(route.title(), offers.isEmpty() ? "" : " Try " + offers + ".", LearnerContext.type(RouteEnd.PUBLISH));
+            .formatted(route.title(), offers.isEmpty() ? end : " Try " + offers + ".", LearnerContext.type(RouteEnd.PUBLISH));
     }
 
     /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */

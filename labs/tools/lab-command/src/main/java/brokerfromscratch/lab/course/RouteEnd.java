@@ -21,10 +21,13 @@ public record RouteEnd(LearnerContext context, Route route) {
 
     /**
      * Returns the offers to take next. Nothing records that a page was read, so pages come together with the lab after them.
-     * If no lab follows, it is just one offer.
+     * If no lab follows, it is just one offer. What the learner has skipped comes last.
      */
     public List<Offer> nextOffers() {
-        var open = openOffers();
+        var current = context.progress().current();
+        var ahead = route.then().stream().dropWhile(offer -> current.isPresent() && !offer.lab().equals(current))
+            .filter(openOffers()::contains).toList();
+        var open = ahead.isEmpty() ? openOffers() : ahead;
         var firstLab = open.stream().filter(offer -> offer.lab().isPresent()).findFirst();
         return open.stream().limit(firstLab.map(open::indexOf).orElse(0) + 1L).toList();
     }

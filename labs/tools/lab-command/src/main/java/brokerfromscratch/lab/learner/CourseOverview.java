@@ -60,16 +60,11 @@ public final class CourseOverview {
 
     private static void showPlace(LearnerContext context) {
         var terminal = context.terminal();
-        var isForApplications = context.course().route(context.progress()).filter(Route::isForApplications).isPresent();
-        terminal.say("You build %s. Each lab is one evening.",
-            isForApplications ? "applications with Kafka's own libraries" : "a broker for Kafka's own clients");
         var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
-        var pace = context.pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
-        terminal.say(isFromScratch
-            ? pace.or(context.course().ownBroker()::remarkOnNoRecord)
-                .orElse("You write all of it, either line by line from the book or with your own design.")
-            : "You can start anywhere: our code fills in for any lab you skip.");
-        terminal.say("");
+        var isOpen = context.course().afterRoute(context.progress()).isPresent();
+        if (!isFromScratch || isOpen) {             // otherwise, what follows the exam needs the room
+            introduce(isFromScratch, context);
+        }
         context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),
             () -> context.course().parts().forEach(part -> inOneLine(part, context)));
         terminal.say("");
@@ -78,11 +73,24 @@ public final class CourseOverview {
         if (context.progress().isNew() && !isFromScratch) {
             other("--route scratch", "or build the small broker", context);
         }
-        var isOpen = context.course().afterRoute(context.progress()).isPresent();
+        var pace = context.pace();
         if (isFromScratch && isOpen && (pace.isPresent() || context.progress().isNew())) {
             other(pace.isEmpty() ? "--pace tasks" : "--pace",
                 pace.isEmpty() ? "or write only its rules, in half the time" : "write more or less of it yourself", context);
         }
+    }
+
+    private static void introduce(boolean isFromScratch, LearnerContext context) {
+        var terminal = context.terminal();
+        var isForApplications = context.course().route(context.progress()).filter(Route::isForApplications).isPresent();
+        terminal.say("You build %s. Each lab is one evening.",
+            isForApplications ? "applications with Kafka's own libraries" : "a broker for Kafka's own clients");
+        var pace = context.pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
+        terminal.say(isFromScratch
+            ? pace.or(context.course().ownBroker()::remarkOnNoRecord)
+                .orElse("You write all of it, either line by line from the book or with your own design.")
+            : "You can start anywhere: our code fills in for any lab you skip.");
+        terminal.say("");
     }
 
     private static void show(Route route, LearnerContext context) {

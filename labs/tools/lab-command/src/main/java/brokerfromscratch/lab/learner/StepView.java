@@ -134,7 +134,7 @@ final class StepView implements WatchView {
     }
 
     private String afterLab() {
-        var next = context.course().next(lab.lab(), context.progress())
+        var next = TaskRoute.nextStep(context).labAfter(lab.lab())
             .map(number -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(number).folder()))
             .orElseGet(() -> TaskRoute.nextStep(context).inOneLine());
         return offerOfReasoning() + next + (isFinished() ? "" : "\n" + TaskRoute.notDoneYet(lab.lab()));
@@ -189,7 +189,7 @@ final class StepView implements WatchView {
         if (!isFinished()) {
             return Optional.of("This lab isn't done yet. To start another: " + LearnerContext.type("start", "NN"));
         }
-        return context.course().next(lab.lab(), context.progress()).isPresent() ? Optional.empty()
+        return TaskRoute.nextStep(context).labAfter(lab.lab()).isPresent() ? Optional.empty()
             : Optional.of("No labs are left on this route.");
     }
 

@@ -110,7 +110,7 @@ final class WatchedProject {
     Optional<CourseLab> nextLab() {
         var number = lab().lab();
         var isDone = context.progress().lab(number).isFinished() && route.flatMap(TaskRoute::advice).isEmpty();
-        return context.course().next(number, context.progress()).filter(any -> isDone).map(context::existingLab);
+        return TaskRoute.nextStep(context).labAfter(number).filter(any -> isDone).map(context::existingLab);
     }
 
     /** Runs a form of {@code lab start}, and returns its lines instead of printing them. */

@@ -36,8 +36,10 @@ routes:
     - {command: start 03, purpose: retention}
     - {command: start 11, purpose: compaction}
     - {command: start 13, purpose: in-sync replicas}
+    - {command: start 14, purpose: leader epochs}
     - {command: start 15, purpose: the controller}
     - {command: start 21, purpose: transactions}
+    - {command: start 22, purpose: committed reads}
 
 # All labs, in the order of `--route all` and of the grade tables. The book and `lab --all` list the small broker first.
 # A lab that exists says more of itself in labs/NN-name/lab.yaml.

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
+import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.RouteEnd;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -30,7 +32,7 @@ class RouteTest {
     void open() throws IOException {
         learner = new SmallCourse(root);
         course = Course.of(learner.repository());
-        for (var lab : "00 03 06 07 08 10 11 12 13 14 15 17 20 21 23 26 27 28 31 40 41".split(" ")) {
+        for (var lab : "00 03 06 07 08 10 11 12 13 14 15 17 20 21 22 23 26 27 28 31 40 41".split(" ")) {
             learner.addLab(lab, course.lab(lab).name());
         }
     }
@@ -232,7 +234,7 @@ class RouteTest {
     }
 
     @Test
-    @DisplayName("from scratch leads on after its exam: to word count, high availability, Kubernetes and five new subjects")
+    @DisplayName("from scratch leads on after its exam: to word count, high availability, Kubernetes and seven new subjects")
     void afterTheExam() throws IOException {
         passTheExam();
         assertThat(nextOffer()).endsWith("lab start 12");
@@ -248,12 +250,27 @@ class RouteTest {
 
         finish("26");
         assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the route from scratch. Try retention");
-        for (var lab : List.of("03", "11", "13", "15", "21")) {
+        for (var lab : List.of("03", "11", "13", "14", "15", "21", "22")) {
+            assertThat(labAfterCurrent()).contains(lab);
             assertThat(nextOffer()).endsWith("lab start " + lab);
             assertThat(course.recommended(learner.progress())).isEqualTo(lab);
             finish(lab);
         }
         assertThat(nextOffer()).isEmpty();
+        assertThat(labAfterCurrent()).isEmpty();
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("this is the end of the course");
+    }
+
+    @Test
+    @DisplayName("from scratch stays finished if labs after its exam were left out, and offers those last")
+    void leftOutAfterTheExam() throws IOException {
+        passTheExam();
+        finish("12", "26", "03", "11", "13", "15", "21");
+        assertThat(learner.firstScreen()).contains("8 of 8", "done; to repeat it", "transactions: done");
+        assertThat(nextOffer()).endsWith("lab start 22");
+
+        finish("22");
+        assertThat(nextOffer()).endsWith("lab start 14");
     }
 
     @Test
@@ -294,6 +311,11 @@ class RouteTest {
         var lines = learner.firstScreen().lines().toList();
         assertThat(lines).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
         return String.join("\n", lines.stream().filter(line -> line.startsWith("->")).toList());
+    }
+
+    private Optional<String> labAfterCurrent() {
+        var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
+        return new NextStep(context).labAfter(context.progress().current().orElseThrow());
     }
 
     private void load(String sample) throws IOException {
