@@ -122,9 +122,9 @@ final class HostedMacros {
 
     private String withFoldedSolution(Challenge challenge) {
         var solution = solutions.computeIfAbsent(challenge.name(), name -> Solution.of(challenge));
-        var steps = solution.recording().runs().get(0).steps().stream().skip(1).map(Recording.Step::sentence);
+        var steps = solution.recording().runs().get(0).steps().stream().skip(1).map(step -> ". " + step.sentence());
         return "*Challenge: %s* %s\n\n[%%collapsible]\n.A solution\n====\n*The moves:* %s.\n\n%s\n\n%s\n====\n".formatted(
-            challenge.goal(), challenge.opening(), solution.moves(), steps.collect(Collectors.joining(" ")), solution.lesson());
+            challenge.goal(), challenge.opening(), solution.moves(), steps.collect(Collectors.joining("\n")), solution.lesson());
     }
 
     /** Prose exists only once, so a passage from another page becomes a link. */
