@@ -54,27 +54,35 @@ final class Manuscript {
         return texts;
     }
 
-    private String wholeBook() throws IOException {
+    String wholeBook() throws IOException {
         var front = Stream.of("preface.adoc", "index.adoc", "playground.adoc", "outline.adoc").map(Path.of("book")::resolve);
         var whole = new StringBuilder("= " + volume.title() + "\n\n");
         whole.append(included(List.of(Volume.THIN_PREFACE)));
-        whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
+        whole.append(part("front", "Before you start",
+            included(Stream.concat(front, sources.beforeYouStart().stream()).toList())));
         for (var part : sources.course().parts()) {
-            whole.append(part(part.key(), titleInVolume(part, part.title()), pagesOf(part)));
+            whole.append(part(part.key(), titleInVolume(part, part.title()), contentOf(part)));
             if (part.leadsToTheEnding()) {
-                whole.append(part("ending", titleInVolume(part, Sources.ENDING), sources.ending()));
+                whole.append(part("ending", titleInVolume(part, Sources.ENDING), included(sources.ending())));
             }
         }
-        whole.append(part("back", "At the back", sources.appendices()));
+        whole.append(part("back", "At the back", included(sources.appendices())));
         return whole.toString();
     }
 
-    /** The thin volume prints the chapters that it shares after the exam, and not in their own parts. */
-    private List<Path> pagesOf(Course.Part part) {
-        if (volume != Volume.THIN) {
-            return Sources.pagesOf(part).toList();
+    /** Volume 1 has the chapters that it shares after the exam. In the same file, their own parts only point there. */
+    private String contentOf(Course.Part part) {
+        if (part.buildsTheSmallBroker()) {
+            return volume == Volume.LARGE ? "" : included(Sources.withSharedChapters(part).toList());
         }
-        return part.buildsTheSmallBroker() ? Sources.withSharedChapters(part).toList() : List.of();
+        return volume == Volume.THIN ? "" : Sources.pagesOf(part)
+            .map(page -> volume == Volume.ALL && Sources.isInBothVolumes(page) ? pointerTo(page) : included(List.of(page)))
+            .collect(Collectors.joining());
+    }
+
+    private String pointerTo(Path chapter) {
+        return "[#to-%1$s]\n== %2$s\n\nThis chapter belongs to both volumes. You'll find it <<%1$s,in volume 1>>.\n\n"
+            .formatted(PaperPage.anchor(chapter), sources.titleOf(chapter));
     }
 
     /** A book has no level above its parts, so where both volumes are in one file, each part names its volume. */
@@ -87,8 +95,7 @@ final class Manuscript {
         return candidates.stream().filter(page -> pages.contains(page) && volume.has(page, sources.course())).toList();
     }
 
-    private String part(String key, String title, List<Path> candidates) {
-        var included = included(candidates);
+    private static String part(String key, String title, String included) {
         return included.isEmpty() ? "" : "[#part-%s]\n= %s\n\n".formatted(key, title) + included;
     }
 

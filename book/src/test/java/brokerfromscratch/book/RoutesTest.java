@@ -118,6 +118,14 @@ class RoutesTest {
     }
 
     @Test
+    @DisplayName("put a chapter of both volumes into the EPUB's first, and a pointer into its second")
+    void epub() throws IOException {
+        assertThat(new Manuscript(Sources.of(ROOT), Volume.ALL).wholeBook()).containsOnlyOnce("12-word-count.adoc")
+            .containsSubsequence("38-own-failures.adoc", "12-word-count.adoc", "19-high-availability.adoc", "26-kubernetes.adoc",
+                "= Volume 2", "11-compaction.adoc", "<<p-12-word-count,in volume 1>>");
+    }
+
+    @Test
     @DisplayName("leave a chapter of both volumes its place in volume 2")
     void volume2() throws IOException {
         var sources = Sources.of(ROOT);
