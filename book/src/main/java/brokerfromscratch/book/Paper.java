@@ -58,7 +58,7 @@ final class Paper {
         Files.move(draft, target.resolve(volume.fileName() + ".pdf"), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Writes the PDF, and returns the pages of its hints and answers. */
+    /** Writes the PDF, and returns the pages of its guided ways, hints and answers. */
     private Map<String, Integer> set(Volume volume, Map<String, Integer> pages, Path draft) throws IOException {
         var work = target.resolve("paper");
         Trees.delete(work);
@@ -86,7 +86,8 @@ final class Paper {
     static Map<String, Integer> pagesOfAnswers(Document document) {
         var sections = document.findBy(Map.of("context", ":section")).stream()
             .filter(section -> section.hasAttribute(FIRST_SHEET)).toList();
-        return sections.stream().filter(section -> String.valueOf(section.getId()).matches(".*-(hints|our-answers)"))
+        return sections.stream()
+            .filter(section -> String.valueOf(section.getId()).matches(".*-(hints|our-answers|guided-way-\\d+)"))
             .collect(Collectors.toMap(StructuralNode::getId, section -> sheetOf(section) - sheetOf(sections.get(0)) + 1));
     }
 

@@ -24,8 +24,6 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
         Pattern.compile("\\[\\[([a-z][^]]*)]]|(?<=^\\[|^\\[\\.your-turn)#([a-zA-Z][a-zA-Z0-9-]*)");
     private static final Pattern WITHIN = Pattern.compile("<<([a-zA-Z][a-zA-Z0-9-]*)(,[^>]*)?>>");
     private static final Pattern LINK = Pattern.compile("(xref|link):([^\\[\\s]+)\\[([^]]*)]");
-    private static final Pattern GUIDED_WAY =
-        Pattern.compile("(?ms)^\\[%collapsible(?:%open)?\\.guided]\\R\\.(\\V+)\\R=====$(.*?)^=====$");
     private static final Pattern PIECE = Pattern.compile("(?m)^((?:piece|answer)::[\\w-]+)\\[]");
 
     static final Map<String, String> LABELS = Map.of("[.in-kafka]", "In Kafka", "[.then-and-now]", "Then and now",
@@ -36,7 +34,7 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
     }
 
     String of(String source) {
-        var lines = withOpenGuidedWays(PaperAnswers.movedToTheEnd(source)).lines().toList();
+        var lines = withLabsOfPieces(PaperAnswers.movedToTheEnd(source)).lines().toList();
         var text = new StringBuilder();
         String fence = null;
         for (int i = 0; i < lines.size(); i++) {
@@ -54,10 +52,9 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
         return text.toString();
     }
 
-    /** A guided way is too long for a box, so it becomes normal text. Its pieces name their lab, as outside of a chapter. */
-    private String withOpenGuidedWays(String source) {
-        var open = GUIDED_WAY.matcher(source).replaceAll("[discrete]\n=== [.guided]#$1#\n$2");
-        return PIECE.matcher(open).replaceAll("$1[lab=" + page.getFileName().toString().substring(0, 2) + "]");
+    /** In the one document, pieces must name their lab, as outside of a chapter. */
+    private String withLabsOfPieces(String source) {
+        return PIECE.matcher(source).replaceAll("$1[lab=" + page.getFileName().toString().substring(0, 2) + "]");
     }
 
     private static String line(List<String> lines, int at) {

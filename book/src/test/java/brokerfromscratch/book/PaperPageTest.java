@@ -109,10 +109,25 @@ class PaperPageTest {
     }
 
     @Test
-    @DisplayName("has its guided way as normal text, on the same lines")
+    @DisplayName("has its guided way at its end, with the pages for the way there and back")
     void guidedWay() {
-        assertThat(paper(OWN_TOPICS, Volume.THIN, "[%collapsible.guided]\n.The guided way\n=====\npiece::lock[]\n=====\nNext"))
-            .isEqualTo("[discrete]\n=== [.guided]#The guided way#\n\npiece::lock[lab=31]\n\nNext\n");
+        var page = paper("== Step 1: Lock\nTour\n\n[%collapsible.guided]\n.The guided way\n=====\npiece::lock[]\n=====\nTask\n");
+
+        assertThat(PaperAnswers.withPages(page, Map.of("p-04-wire-guided-way-1", 9, "p-04-wire-before-guided-way-1", 2)))
+            .containsSubsequence("Tour", "[#p-04-wire-before-guided-way-1", "on page 9", "Task", "[#p-04-wire-guided-way-1]",
+                "Step 1: Lock", "piece::lock[lab=04]", "on page 2");
+        assertThat(page.lines()).element(8).isEqualTo("Task");
+    }
+
+    @Test
+    @DisplayName("has a step's folded rules at its end, together with the answers to that step's questions")
+    void rules() {
+        var step = "// tag::step-1[]\n== Step 1: Wait\n\n%s\n[%%collapsible]\n.Why?\n====\nBecause.\n====\n// end::step-1[]\n";
+
+        assertThat(paper(step.formatted("[%collapsible.rules]\n.The rules\n====\n. [[must-x]]count.\n====\n")))
+            .containsSubsequence("<<p-04-wire-our-answers,the rules", "Why?", "== Our answers", "Step 1", "count.", "Because.")
+            .containsOnlyOnce("count.").containsOnlyOnce("Because.");
+        assertThat(paper(step.formatted(""))).isEqualTo(step.formatted(""));
     }
 
     private static String paper(String source) {
