@@ -154,12 +154,12 @@ function addPaceSwitch() {
 }
 
 /**
- * Opens the guided way, the notes on a design or the answer into which a link leads.
+ * Opens the guided way, the notes on a design, the rules or the answer into which a link leads.
  * @param {string} hash
  */
 function revealFold(hash) {
   const target = targetOf(hash);
-  const fold = target?.closest('details:is(.guided, .design, .answer):not([open])');
+  const fold = target?.closest('details:is(.guided, .design, .rules, .answer):not([open])');
   if (!target || !fold) return;
   fold.setAttribute('open', '');
   target.scrollIntoView();

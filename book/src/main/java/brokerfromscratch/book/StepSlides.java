@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,10 +21,12 @@ record StepSlides(Path root, String name) {
     private static final Pattern LINE = Pattern.compile("(?m)^step::(.*)$(?=(\\n\\n\\[\\.notes])?)");
     private static final Pattern ARGUMENTS = Pattern.compile("(\\d+)\\[(?:minutes=(\\d+)|(example))?]\\s*");
     /** The last sentence before the requirements ("Your code must"), and their list. */
-    private static final Pattern REQUIREMENTS = Pattern.compile("([^.\\n]+)\\n\\n((?:\\. \\[\\[must-.*\\n)(?:.+\\n)*)");
+    private static final Pattern REQUIREMENTS = Pattern.compile("([^.\\n]+)\\n\\n((?:\\. \\[\\[must-.*\\n)(?:(?!====).+\\n)*)");
     /** The first sentence after a step's minutes names its files and methods. */
     private static final Pattern FILES = Pattern.compile("(?m)^\\*\\d+ minutes\\* · (.*?)(?:\\. .*)?$");
-    private static final Pattern EXAMPLE = Pattern.compile("(?ms)^----$.*?^----$");
+    private static final Pattern LISTING = Pattern.compile("(?ms)^----$.*?^----$");
+    /** A listing from a layer's source shows the code that calls a step, and is no example. */
+    private static final String CALLER = "include::{root}/solutions/";
 
     /** @param part 0 for a complete step, or the number of its piece with the tag {@code must-N} in the chapter */
     record Step(Map<?, ?> yaml, int part, int minutes, boolean hasExample, boolean hasNotes) {
@@ -99,7 +102,8 @@ record StepSlides(Path root, String name) {
 
     private String slide(Step step) throws IOException {
         var text = String.join("", tagged("step-" + step.number()));
-        var example = EXAMPLE.matcher(text);
+        var example = LISTING.matcher(text).results().map(MatchResult::group)
+            .filter(listing -> step.hasExample && !listing.contains(CALLER)).findFirst();
         var requirements = requirements(step, text).replaceAll("\\[\\[must-.*?]]", "").replaceFirst(";\\s*\\z", ".");
         return """
             [.step#%s]
@@ -115,8 +119,8 @@ record StepSlides(Path root, String name) {
             [.commands]
             %s
 
-            """.formatted(step.id(), step.title(), step.minutes, place(step, text),
-            step.hasExample && example.find() ? example.group() : "", requirements, commands(step));
+            """.formatted(step.id(), step.title(), step.minutes, place(step, text), example.orElse(""), requirements,
+            commands(step));
     }
 
     /** For the small broker, these slides are for a design of one's own, so they name no files. */

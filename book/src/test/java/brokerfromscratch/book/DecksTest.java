@@ -30,6 +30,15 @@ class DecksTest {
     }
 
     @Test
+    @DisplayName("shows a step's folded rules as a plain list, and doesn't take its caller for an example")
+    void foldedRules(@TempDir Path work) throws IOException {
+        new StepSlides(ROOT, "13-replication").includedIn("= A\n\nstep::3[example]\n", work, problems);
+
+        assertThat(work.resolve("13-replication-step-3.adoc")).content(UTF_8).contains("Your code must\n\n. return nothing")
+            .doesNotContain("====", "include::");
+    }
+
+    @Test
     @DisplayName("can show a step in parts, whose minutes must add up to the lab's")
     void parts(@TempDir Path work) throws IOException {
         new StepSlides(ROOT, "02-segments").includedIn("= A\n\nstep::1[minutes=8]\n\nstep::1[minutes=2]\n", work, problems);

@@ -33,6 +33,7 @@ public sealed class ReportText {
     private final boolean symbols;
     final List<String> lines = new ArrayList<>();
     private int width = WIDTH;
+    private boolean unfolds;
 
     ReportText(LabReport report, Path home, boolean symbols) {
         this.report = report;
@@ -50,6 +51,13 @@ public sealed class ReportText {
      */
     public static List<String> of(LabReport report, Path home, boolean all, boolean part, boolean symbols) {
         return of(report.judge().text(report, home, symbols), report, all, part);
+    }
+
+    /** The same, including the folded requirements that the reader's code has neither met nor broken. */
+    public static List<String> unfolded(LabReport report, Path home, boolean all, boolean part, boolean symbols) {
+        var text = report.judge().text(report, home, symbols);
+        text.unfolds = true;
+        return of(text, report, all, part);
     }
 
     /** Returns the usual report for a window with this many columns. */
@@ -212,8 +220,13 @@ public sealed class ReportText {
         help(check);
     }
 
+    private boolean isFolded(CheckResult check) {
+        return !unfolds && RequirementMark.isFolded(check, home);
+    }
+
     private void whatHappened(CheckResult check) {
-        var title = check.breaksAnother() ? lab.step(check.step()).title() : check.title();
+        var isFolded = check.status() == Status.TODO && isFolded(check);
+        var title = check.breaksAnother() || isFolded ? lab.step(check.step()).title() : check.title();
         lines.add(heading((check.isOfEarlierLab() ? "" : check.isMoment() ? "The moment  "
             : check.isReview() ? "Code review of step " + check.step() + "  " : "Step " + check.step() + "  ") + title));
         if (check.status() == Status.TODO) {
@@ -221,7 +234,7 @@ public sealed class ReportText {
         } else {
             failure(check);
         }
-        if (!UNREADABLE.matcher(check.message()).lookingAt()) {
+        if (!isFolded && !UNREADABLE.matcher(check.message()).lookingAt()) {
             musts.text(check.broken()).ifPresent(must -> wrapped("rule       ", must));
         }
         printed(check);
@@ -325,12 +338,17 @@ public sealed class ReportText {
     /** Shows which requirements hold already, so that a step has several small wins. */
     void requirements(int step) {
         var marks = RequirementMark.ofStep(report, step, home);
-        var room = width - 8;
+        var folded = marks.stream().filter(each -> each.state() == State.OPEN && isFolded(each.check())).toList();
+        var room = unfolds ? LONGEST_LINE : width - 8;
         for (var each : marks) {
-            var words = each.words();
+            var words = folded.contains(each) ? "(a rule for you to work out)" : each.words();
             var sign = each.state() == State.IN_DOUBT ? "?" : mark(each.state() == State.HOLDS, each.state() == State.BROKEN);
             lines.add("      " + sign + " "
                 + (words.length() <= room ? words : words.substring(0, words.lastIndexOf(' ', room - 4) + 1) + "..."));
+        }
+        if (!folded.isEmpty()) {
+            lines.add("        To read the rules: %s check %s %d --unfold"
+                .formatted(OperatingSystem.labCommand(), lab.lab(), step));
         }
         if (marks.stream().anyMatch(each -> each.state() == State.IN_DOUBT)) {
             lines.add("        ? means that the examples pass, but the random case breaks one of these requirements.");

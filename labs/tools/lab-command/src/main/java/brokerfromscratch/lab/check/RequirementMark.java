@@ -44,6 +44,14 @@ public record RequirementMark(String words, State state, CheckResult check) {
         return marks;
     }
 
+    /**
+     * Returns true if the page folds this check's requirement. While that requirement is open, neither its words nor the check's
+     * title or name may be shown, unless the reader asks.
+     */
+    public static boolean isFolded(CheckResult check, Path home) {
+        return new Requirements(home.resolve("README.adoc")).isFolded(check.must());
+    }
+
     /** A check that breaks another requirement leaves its own open, because its later assertions have not run. */
     private static RequirementMark of(String words, String name, List<CheckResult> all, boolean isInDoubt) {
         var failed = all.stream().filter(check -> check.status() == Status.FAILED && check.broken().equals(name)).findFirst();

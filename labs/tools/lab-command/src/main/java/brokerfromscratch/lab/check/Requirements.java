@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 final class Requirements {
     private static final Pattern ANCHOR = Pattern.compile("\\[\\[must-([a-z0-9-]+)]]");
+    private static final Pattern FOLD = Pattern.compile("(?ms)^\\[%collapsible\\.rules]$.*?^====$.*?^====$");
 
     private final Path readme;
 
@@ -43,11 +44,17 @@ final class Requirements {
         return Optional.empty();
     }
 
-    /** A list item ends before an empty line or the next item. */
+    /** Returns true if the page folds this requirement away, so that the reader can work it out. */
+    boolean isFolded(String name) {
+        return FOLD.matcher(String.join("\n", lines())).results()
+            .anyMatch(fold -> fold.group().contains("[[must-" + name + "]]"));
+    }
+
+    /** A list item ends before an empty line, the next item, or the end of its fold. */
     private static String continued(List<String> lines, int from) {
         var text = new StringBuilder();
         for (var line : lines.subList(from, lines.size())) {
-            if (line.isBlank() || line.startsWith("*") || line.startsWith(".") || line.startsWith("+") || line.startsWith("[")) {
+            if (line.isBlank() || line.matches("[*.+\\[].*|====")) {
                 break;
             }
             text.append(' ').append(line.strip());

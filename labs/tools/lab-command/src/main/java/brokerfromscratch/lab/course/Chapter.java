@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A lab's chapter as plain text, so that nobody has to build the book in order to read. A paragraph is one line.
@@ -20,6 +22,11 @@ import java.util.regex.Pattern;
 public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Integer> headings) {
     /** Matches a folded block, unless it has requirements for the reader's own design. The group is its title. */
     private static final Pattern FOLDED = Pattern.compile("(?m)^\\[%collapsible(?!\\.design).*\\R(\\..*)\\R====$(?s:.*?)^====$");
+
+    /** Matches a step, or one of its parts. The group is its number. */
+    private static final Pattern STEP = Pattern.compile("(?s)// tag::step-(\\d+)\\[].*?// end::step-\\1\\[]");
+    private static final Pattern MUST = Pattern.compile("\\[\\[(must-[\\w-]+)]]");
+    private static final String RULES = "[%collapsible.rules]";
 
     /** Matches a listing of given code. The group is its stand-in, which the text around it explains. */
     private static final Pattern GIVEN_CODE =
@@ -38,8 +45,37 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Keeps the questions, but replaces each folded answer with a line that says where to read it. */
     static Chapter withoutAnswers(CourseLab lab) {
         var note = "[Think first, then look it up: press c in " + LearnerContext.type("watch", lab.lab()) + ".]";
-        return of(lab, text -> FOLDED.matcher(FROM_TOUR.matcher(text).replaceAll(""))
-            .replaceAll("$1\n----\n" + Matcher.quoteReplacement(note) + "\n----"));
+        return of(lab, text -> closed(rulesClosed(lab, FROM_TOUR.matcher(text).replaceAll(""), step -> false), note));
+    }
+
+    /** Closes the folded rules of each step that isn't green. Its other folds close, too, because they discuss those rules. */
+    public static Chapter withoutRules(CourseLab lab, IntPredicate isGreen) {
+        return of(lab, text -> rulesClosed(lab, text, isGreen));
+    }
+
+    /** Returns what {@link #withoutRules} leaves out of a step. */
+    public static List<String> foldsOf(CourseLab lab, int step) {
+        var folds = STEP.matcher(sourceOf(lab)).results().filter(part -> numberOf(part) == step && part.group().contains(RULES))
+            .flatMap(part -> FOLDED.matcher(part.group()).results()).map(MatchResult::group);
+        return ofExcerpt(lab, folds.collect(Collectors.joining("\n"))).lines();
+    }
+
+    private static String rulesClosed(CourseLab lab, String text, IntPredicate isGreen) {
+        var note = "[Folded. To read it, press f while " + LearnerContext.type("watch", lab.lab()) + " is at this step.]";
+        return STEP.matcher(text).replaceAll(part -> Matcher.quoteReplacement(
+            part.group().contains(RULES) && !isGreen.test(numberOf(part)) ? closed(part.group(), note) : part.group()));
+    }
+
+    private static int numberOf(MatchResult step) {
+        return Integer.parseInt(step.group(1));
+    }
+
+    /** Replaces the content of each fold with a note. Its anchors stay, because they lead to the right part of a step. */
+    private static String closed(String text, String note) {
+        return FOLDED.matcher(text).replaceAll(fold -> {
+            var anchors = MUST.matcher(fold.group()).results().map(must -> "[#" + must.group(1) + "]\n");
+            return anchors.collect(Collectors.joining()) + "$1\n----\n" + Matcher.quoteReplacement(note) + "\n----";
+        });
     }
 
     private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {

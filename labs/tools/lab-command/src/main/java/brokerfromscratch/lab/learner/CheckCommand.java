@@ -66,6 +66,9 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Show all checks that don't pass, not just the first.")
     private boolean all;
 
+    @Option(names = "--unfold", description = "Also show the step's folded rules, which the chapter leaves for you to work out.")
+    private boolean unfold;
+
     @Option(names = "--mine", description = "Check every lab you've started, then run all your code together: "
         + "Kafka clients use three brokers that run it, and one broker is killed.")
     private boolean mine;
@@ -258,6 +261,11 @@ public final class CheckCommand implements Callable<Integer> {
             @Override
             public void jobEnded(LabReport report) {
                 lastPass.ifPresent(each -> each.note(report));
+            }
+
+            @Override
+            boolean unfolds() {
+                return unfold;
             }
 
             @Override

@@ -52,10 +52,17 @@ class LiveProgress implements JobListener {
 
     /** Prints the report of a job that has ended. The other parameters are those of {@link ReportText#of}. */
     void sayReport(LabReport report, Path sources, boolean all, boolean part) {
-        say(ReportText.of(isStoryTold ? report.withoutStory() : report, lab.home(), all, part, terminal.showsBlocks()));
+        var untold = isStoryTold ? report.withoutStory() : report;
+        say(unfolds() ? ReportText.unfolded(untold, lab.home(), all, part, terminal.showsBlocks())
+            : ReportText.of(untold, lab.home(), all, part, terminal.showsBlocks()));
         say(lab instanceof OwnBrokerLab own ? own.differences(sources, report, check -> withOurAnswers(own, check))
             : lab.differences(sources, report));
         isStoryTold = false;
+    }
+
+    /** Returns true if the reader has asked for the folded requirements. */
+    boolean unfolds() {
+        return false;
     }
 
     /** By default, a failed check isn't repeated, because {@code lab watch} has to be ready for the next save. */

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
@@ -201,6 +202,7 @@ final class StepView implements WatchView {
             case 'h' -> hints().map(hints -> WatchPages.nextHint(hints, open));
             case 'a' -> WatchPages.reasoning(solved(), context.course());
             case 's', 'c' -> Optional.of(chapter(key == 's'));
+            case 'f' -> standing.step().flatMap(step -> WatchPages.folds(lab, step.number()));
             case 'r' -> Optional.of(report(found, window));
             default -> Optional.empty();
         };
@@ -212,7 +214,10 @@ final class StepView implements WatchView {
 
     private Page chapter(boolean atStep) {
         var step = standing.step().filter(open -> atStep || !standing.isDone()).map(LabFile.Step::number).orElse(0);
-        return WatchPages.chapter(lab, step, step == 0 ? "" : standing.next().map(CheckResult::broken).orElse(""), atStep);
+        var holding = standing.holding();
+        var chapter = Chapter.withoutRules(lab, each -> holding.contains(Standing.green(each)));
+        var must = step == 0 ? "" : standing.next().map(CheckResult::broken).orElse("");
+        return WatchPages.chapter(lab, chapter, step, must, atStep);
     }
 
     private Page report(Findings found, Window window) {

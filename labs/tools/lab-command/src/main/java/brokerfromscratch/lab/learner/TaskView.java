@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesRun;
@@ -84,7 +85,8 @@ record TaskView(LearnerContext context, Path home) implements WatchView {
     private Page chapter(TaskStatus status, boolean atStep) {
         var stop = status.inHeading().map(task -> Stop.of(task.piece())).orElse(status.found().assignment().stop());
         var step = status.showsBanner() && !atStep ? 0 : stop.step();
-        return WatchPages.chapter(context.course().ownBrokerLab(stop.lab()), step, "", atStep);
+        var lab = context.course().ownBrokerLab(stop.lab());
+        return WatchPages.chapter(lab, Chapter.of(lab), step, "", atStep);
     }
 
     private Page report(Findings found, Window window) {

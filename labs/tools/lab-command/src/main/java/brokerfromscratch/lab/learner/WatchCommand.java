@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "watch", description = {
     "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
     "One screen shows your task or the next requirement. Keys open a hint, the step, the chapter, the report or the moment.",
+    "A folded rule appears once your code meets or breaks it, or when you press f.",
     "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs, and t shows the whole",
     "task. Its screen then checks over the network only after the quick tests pass, and doesn't repeat what has just passed.",
     "Once a task has passed, the key a shows our answer and our reasoning, and n gets the next task.",

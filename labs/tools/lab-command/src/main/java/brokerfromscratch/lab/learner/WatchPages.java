@@ -95,14 +95,19 @@ final class WatchPages {
         return solved.isEmpty() ? Optional.empty() : Optional.of(new Page("Our answer, and why", text, 0));
     }
 
+    /** It is empty unless the step has folded rules. */
+    static Optional<Page> folds(CourseLab lab, int step) {
+        return Optional.of(Chapter.foldsOf(lab, step)).filter(lines -> !lines.isEmpty())
+            .map(lines -> new Page("Step %d, unfolded".formatted(step), lines, 0));
+    }
+
     /**
      * Opens the chapter at a step, or else where the reading for that step begins.
      *
      * @param step 0 for the moment
      * @param must the requirement whose section is wanted, or empty
      */
-    static Page chapter(CourseLab lab, int step, String must, boolean atStep) {
-        var chapter = Chapter.of(lab);
+    static Page chapter(CourseLab lab, Chapter chapter, int step, String must, boolean atStep) {
         var section = chapter.sectionOf(step, must);
         return new Page("The chapter. With pictures: " + LearnerContext.type("book", lab.lab()), chapter.lines(),
             atStep ? section : chapter.readingFor(section));

@@ -191,8 +191,13 @@ public final class WatchScreen {
             () -> add(Tone.STRONG, check.isOfEarlierLab() ? "An earlier lab" : "The moment"));
         var isListed = !check.isRandom() && !check.must().isEmpty() && !(report.judge() instanceof OutsideRun);
         var rule = standing.markOf(check).filter(mark -> isListed).map(mark -> "your code must " + mark.words());
-        add(Tone.STRONG, check.isRandom() ? "Next:  your code must also pass random calls.\n"
-            : rule.map("Next:  "::concat).orElse("Next check:  " + check.title()) + ".\n");
+        if (check.isRandom()) {
+            add(Tone.STRONG, "Next:  your code must also pass random calls.\n");
+        } else if (isFolded(check)) {
+            add(Tone.STRONG, "Next:  work out the rule from the step, or press f to unfold it.\n");
+        } else {
+            add(Tone.STRONG, rule.map("Next:  "::concat).orElse("Next check:  " + check.title()) + ".\n");
+        }
         if (standing.isFirstWin()) {
             add(Tone.PLAIN, "Press c to read on in the chapter, or Enter to see what is missing.\n");
             printed(check);
@@ -216,13 +221,17 @@ public final class WatchScreen {
         }
     }
 
+    private boolean isFolded(CheckResult check) {
+        return check.status() == Status.TODO && RequirementMark.isFolded(check, standing.home());
+    }
+
     /** Shows what this check has printed. It may not reach the learner's line, so another check of its step can stand in. */
     private void printed(CheckResult check) {
         Stream.concat(Stream.of(check), report.ofStep(check.step()).stream())
             .filter(each -> !each.output().isEmpty() && !(report.judge() instanceof OutsideRun)).findFirst().ifPresent(each -> {
                 var output = new ArrayList<>(each.output());
                 if (each != check) {
-                    output.add(0, "in " + each.name() + ":");
+                    output.add(0, "in " + (isFolded(each) ? "another check" : each.name()) + ":");
                 }
                 body.addAll(Failure.printed(output, window.width(), window.room(KEYS) - body.size()));
             });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Repository;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,19 @@ class ChapterTest {
         assertThat(String.join(" ", Chapter.withoutAnswers(lab).lines())).doesNotContain(answer)
             .containsSubsequence("Why not run an event in the turn", "press c in", "lab watch 00", "Step 2: Run what is due");
         assertThat(String.join(" ", Chapter.of(lab).lines())).contains(answer);
+    }
+
+    @Test
+    @DisplayName("shows a step's caller, but its folded rules only on request or once it is green")
+    void rules() {
+        var lab = COURSE.lab("13");
+        var rule = "if this broker is no longer the leader";
+
+        assertThat(List.of(Chapter.withoutAnswers(lab), Chapter.withoutRules(lab, step -> step < 3))).allSatisfy(chapter ->
+            assertThat(String.join(" ", chapter.section(chapter.sectionOf(0, "leader"))))
+                .contains("Step 3", "answer(", "press f").doesNotContain(rule, "include::"));
+        assertThat(Chapter.foldsOf(lab, 3)).anyMatch(line -> line.contains(rule));
+        assertThat(Chapter.withoutRules(lab, step -> step == 3).lines()).anyMatch(line -> line.contains(rule));
     }
 
     @Test
