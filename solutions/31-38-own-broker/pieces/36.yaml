@@ -49,9 +49,13 @@
       .setReplicaNodes(List.of(self.id()))
       .setIsrNodes(List.of(self.id())));
 
-  - name: no-leader
+  - name: leaderless-partitions
     file: MetadataRequests.java
     from: "== Cluster.NOBODY"
+
+  - name: no-leader
+    file: MetadataRequests.java
+    from: "&& cluster.leaderId() == Cluster.NOBODY"
 
   - name: leader-coordinates
     file: MetadataRequests.java

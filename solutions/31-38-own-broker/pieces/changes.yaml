@@ -31,3 +31,6 @@
 
 13:
   38: [written-alone, keep-written-alone]
+
+14:
+  36: [leaderless-partitions, no-leader]

@@ -38,7 +38,8 @@ record MetadataRequests(Topics topics, Cluster cluster) {
 
     private MetadataResponseTopic topic(String name) {
         var topic = new MetadataResponseTopic().setName(name);
-        if (cluster.leaderId() == Cluster.NOBODY) {
+        // A node without a leader may be out of date, so it mustn't call a topic unknown.
+        if (topics.partitionCount(name) == 0 && cluster.leaderId() == Cluster.NOBODY) {
             return topic.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
         }
         if (topics.partitionCount(name) == 0) {
@@ -50,6 +51,11 @@ record MetadataRequests(Topics topics, Cluster cluster) {
                 .setLeaderId(cluster.leaderId())
                 .setReplicaNodes(cluster.nodeIds())
                 .setIsrNodes(cluster.nodes().stream().map(Node::id).toList()));
+        }
+        if (cluster.leaderId() == Cluster.NOBODY) {
+            for (var partition : topic.partitions()) {
+                partition.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
+            }
         }
         return topic;
     }

@@ -2,6 +2,7 @@ package ownbroker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static ownbroker.Requests.received;
 
 import java.io.IOException;
@@ -15,6 +16,8 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartiti
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -69,10 +72,22 @@ class RedirectTest {
     @Test
     @DisplayName("calls no topic unknown and names no coordinator until there is a leader")
     void noLeader() {
-        var metadata = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName("readings")));
-
-        assertThat(errorsOf(metadata)).containsKey(Errors.LEADER_NOT_AVAILABLE);
+        assertThat(readings().errorCode()).isEqualTo(Errors.LEADER_NOT_AVAILABLE.code());
         assertThat(errorsOf(new FindCoordinatorRequestData())).containsOnlyKeys(Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    @Test
+    @DisplayName("lists a known topic during an election, with an error only on its partitions")
+    void knownTopic() {
+        var creation = new Entry(1, received(Requests.createTopic()).bytes());
+        node.receiveAppend(1, new Excerpt(0, 0, 1, List.of(creation)));
+        assertThat(readings().partitions()).extracting("leaderId", "errorCode").containsExactly(tuple(2, Errors.NONE.code()));
+
+        node.campaign();
+
+        assertThat(readings().errorCode()).isEqualTo(Errors.NONE.code());
+        assertThat(readings().partitions()).extracting("leaderId", "errorCode")
+            .containsExactly(tuple(Cluster.NOBODY, Errors.LEADER_NOT_AVAILABLE.code()));
     }
 
     @Test
@@ -101,6 +116,11 @@ class RedirectTest {
             groups.tick();
             assertThat(groups.list().groups()).isEmpty();
         }
+    }
+
+    private MetadataResponseTopic readings() {
+        var metadata = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName("readings")));
+        return ((MetadataResponseData) Requests.ask(broker, metadata).data()).topics().find("readings");
     }
 
     private Map<Errors, Integer> errorsOf(ApiMessage data) {

@@ -138,8 +138,9 @@ final class ClusterView {
         var newest = new TreeMap<Integer, MetadataResponsePartition>();
         askEach(id -> new Topics(direct()).partitions(id, topic)).forEach(partition -> newest.merge(partition.partitionIndex(),
             partition, (one, other) -> other.leaderEpoch() > one.leaderEpoch() ? other : one));
-        if (newest.isEmpty() && OwnBroker.isInUse() && !Topic.isInternal(topic)) {
-            requireMajority();                              // without a leader, it may list no partitions of a topic that exists
+        var hasLeader = newest.values().stream().anyMatch(partition -> partition.leaderId() >= 0);
+        if (!hasLeader && OwnBroker.isInUse() && !Topic.isInternal(topic)) {
+            requireMajority();                              // without a leader, it serves nothing and may not know the topic
         }
         return List.copyOf(newest.values());
     }
