@@ -130,7 +130,7 @@ public final class FaultCommands {
             if (!OwnBroker.isInUse()) {
                 ClusterView.awaitAllInSync();
             }
-            System.out.println("all brokers serve, and no rule is left");
+            System.out.println("all brokers are running, and all faults are cleared");
         });
     }
 

@@ -194,7 +194,7 @@ class EveryCommandTest {
             onlyLarge("isolate", () -> FaultCommands.isolate(node), "is cut off"),
             both("heal", FaultCommands::heal, "no link is cut"),
             both("stop", () -> FaultCommands.stop(node), "has stopped"),
-            both("repair", FaultCommands::repair, "all brokers serve"),
+            both("repair", FaultCommands::repair, "all brokers are running"),
             both("close", () -> {
                 ShellCommands.close();
                 ShellCommands.cluster();
