@@ -46,6 +46,16 @@ class AnswerTest {
     }
 
     @Test
+    @DisplayName("if a failover has as many leaders and moves as many partitions, whatever the ids")
+    void failOver() {
+        var printed = List.of("before ==> [3, 1, 2]", "after ==> [1, 1, 2]");
+        assertThat(FailOver.agrees(printed, List.of("before ==> [1, 2, 3]", "after ==> [3, 2, 3]"))).isTrue();
+        assertThat(FailOver.agrees(printed, List.of("before ==> [1, 2, 3]", "after ==> [2, 3, 2]"))).isFalse();
+        assertThat(FailOver.agrees(printed, List.of("before ==> [1, 2, 2]", "after ==> [3, 2, 2]"))).isFalse();
+        assertThat(FailOver.agrees(List.of("before ==> ..."), List.of())).isFalse();
+    }
+
+    @Test
     @DisplayName("if an object is another one of its class")
     void identities() {
         assertThat(Answer.agrees(List.of("s ==> Segment@1b2c3d"), List.of("s ==> Segment@7fe0a1"), false)).isTrue();

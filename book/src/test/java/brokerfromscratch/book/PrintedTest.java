@@ -150,6 +150,10 @@ class PrintedTest {
                 differences.add(block.where(block.line()) + ": the numbers after " + block.tied() + " do not add up\n"
                     + Answer.difference(block.lines(), all));
             }
+            if (block.has("failover") && !FailOver.agrees(block.lines(), all)) {
+                differences.add(block.where(block.line()) + ": the number of leaders or of moved partitions differs\n"
+                    + Answer.difference(block.lines(), all));
+            }
             if (differences.size() > before && UPDATE && !block.hasGaps()) {
                 differences.subList(before, differences.size()).clear();
                 wrong.add(block);

@@ -35,7 +35,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * count, and not the session's lab, because a learner's project may be ahead of that lab or behind it.
  */
 enum Needs {
-    // topics(), leader(topic, partition), and whatever waits for a group
+    // topics(), leaders(topic), leader(topic, partition), and whatever waits for a group
     TOPICS(requests(METADATA), leader()),
     TOPIC(requests(METADATA, CREATE_TOPICS), leader()),
     TOPIC_WITH_REPLICAS(large("the small one keeps every partition on every node")),

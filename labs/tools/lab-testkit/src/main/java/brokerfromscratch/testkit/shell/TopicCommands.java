@@ -62,6 +62,18 @@ public final class TopicCommands {
         return new Rows<>("topics", rows, notes);
     }
 
+    /** Returns the leader of each partition in order, or -1 if it has none. Waits while a failed leader is being replaced. */
+    public static List<Integer> leaders(String topic) {
+        return Command.call(Needs.TOPICS, () -> {
+            ClusterView.awaitElections(topic);
+            var partitions = ClusterView.partitions(topic);
+            if (partitions.isEmpty()) {
+                throw new Refusal(ClusterView.noSuchTopic(topic));
+            }
+            return partitions.stream().map(partition -> partition.leaderId()).toList();
+        });
+    }
+
     /** Prints the settings that apply to a topic. */
     public static void settings(String topic) {
         Command.run(Needs.SETTINGS, () -> {

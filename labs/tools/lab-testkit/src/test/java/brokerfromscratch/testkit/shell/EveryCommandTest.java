@@ -114,6 +114,7 @@ class EveryCommandTest {
             new Line("settings", () -> TopicCommands.settings("t"), "min.insync.replicas=2", "lists no settings"),
             both("replicas", () -> out.print(StateCommands.replicas("t")), "(?s)true +true +1 +1.*only a leader reports"),
             both("leader", () -> out.print(FaultCommands.leader("t", 0)), "[123]"),
+            both("leaders", () -> out.print(TopicCommands.leaders("t")), "\\[[123](, [123])*]"),
             onlyLarge("moveLeader", () -> FaultCommands.moveLeader("t", 0, 2), "broker 2 leads t-0"));
     }
 
