@@ -103,7 +103,8 @@ class TaskHelpTest {
         state.found(state.latest().with(quick).with(project.outlook(quick)).at(Stage.TESTED));
 
         assertThat(press(state, "q")).contains("FAILED", "Press a").doesNotContain("Press n");
-        assertThat(press(state, "a")).contains("lastSequence()", "tempting").doesNotContain("void requireNext");
+        assertThat(press(state, "a")).contains("lastSequence()", "resends every unanswered batch")
+            .doesNotContain("void requireNext");
         assertThat(press(state, "h")).contains("Sequences.requireNext");
     }
 
