@@ -27,7 +27,7 @@ final class PaperAnswers {
 
     private PaperAnswers() {}
 
-    /** Makes the links to and from the end name their pages. Until those are known, a number of the usual width stands in. */
+    /** Adds page numbers to the links to and from a chapter's end. The first pass uses 100 as a placeholder. */
     static String withPages(String page, Map<String, Integer> pagesByAnchor) {
         return POINTER.matcher(page).replaceAll(pointer -> LINK.matcher(pointer.group().replace(AT_THE_END, "."))
             .replaceAll(link -> "$0 on page " + pagesByAnchor.getOrDefault(link.group(1), 100)));
@@ -51,7 +51,7 @@ final class PaperAnswers {
         });
     }
 
-    /** In a PDF, only a section knows its page, so one with a hidden title marks the place to return to. */
+    /** Leaves a section with a hidden title to return to, because we can look up page numbers only for sections. */
     private String moveGuidedWay(Matcher way, String before) {
         var section = before.lines().filter(line -> line.startsWith("== ")).reduce("== ", (first, last) -> last).substring(3);
         guidedWayCount++;

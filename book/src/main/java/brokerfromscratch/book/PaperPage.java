@@ -52,7 +52,7 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
         return text.toString();
     }
 
-    /** In the one document, pieces must name their lab, as outside of a chapter. */
+    /** Adds the lab's number to each piece's macro, because all chapters are joined into one document. */
     private String withLabsOfPieces(String source) {
         return PIECE.matcher(source).replaceAll("$1[lab=" + page.getFileName().toString().substring(0, 2) + "]");
     }
