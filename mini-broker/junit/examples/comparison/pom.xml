@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>14-SNAPSHOT</version>
+          <version>15-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
