@@ -248,7 +248,6 @@ public final class PartitionLog {
      *
      * @return the number of expired segments
      */
-    // tag::apply-retention[]
     public int applyRetention(long nowMs) throws IOException {
         requireOpen();
         var expired = settings().deleting() ? expired(nowMs) : 0;
@@ -259,7 +258,6 @@ public final class PartitionLog {
         }
         return expired;
     }
-    // end::apply-retention[]
 
     /** Returns how many segments have expired. An empty active one never does, because the next record goes there. */
     private int expired(long nowMs) {

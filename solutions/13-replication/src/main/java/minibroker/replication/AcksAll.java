@@ -80,7 +80,6 @@ public final class AcksAll implements AckGate, PartitionListener {
         }
 
         @Override
-        // tag::try-complete[]
         public boolean tryComplete() {
             var led = partitions.find(partition).filter(hosted -> hosted.leaderError(leaderEpoch) == Errors.NONE);
             var highWatermark = led.map(hosted -> hosted.log().offsets().highWatermark()).orElse(0L);
@@ -88,7 +87,6 @@ public final class AcksAll implements AckGate, PartitionListener {
                     .ifPresent(this::answer);
             return isAnswered;
         }
-        // end::try-complete[]
 
         @Override
         public void expire() {

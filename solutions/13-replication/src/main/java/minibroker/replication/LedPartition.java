@@ -82,10 +82,8 @@ final class LedPartition {
      */
     long highWatermark(long leaderEndOffset, int minInSyncReplicas) {
         epochStartOffset = Math.min(epochStartOffset, leaderEndOffset);
-        // tag::ask-committed[]
         var onAllInSync = inSync.highWatermark(leaderEndOffset);
         return hasAtLeast(minInSyncReplicas) ? onAllInSync : 0;
-        // end::ask-committed[]
     }
 
     /**
@@ -128,11 +126,9 @@ final class LedPartition {
      * @param available tells whether another replica can be added, if it has the records
      */
     List<Integer> propose(long highWatermark, IntPredicate lagging, IntPredicate available) {
-        // tag::ask-proposal[]
         var excluded = followers.keySet().stream()
                 .filter(replica -> isr.contains(replica) ? lagging.test(replica) : !available.test(replica)).toList();
         var proposed = inSync.propose(sorted(excluded), requiredOffset(highWatermark));
-        // end::ask-proposal[]
         var inOrder = new ArrayList<>(isr);
         followers.keySet().stream().filter(replica -> !isr.contains(replica)).forEach(inOrder::add);
         inOrder.removeIf(replica -> !proposed.contains(replica));

@@ -75,11 +75,9 @@ public final class EpochComparison implements DerivedStateFactory, FetchAnnotato
         var state = states.get(request.partition());
         var ours = request.role() == FetchRole.FOLLOWER ? state.earliestEpochs() : state.epochs();
         var logEndOffset = partitions.find(request.partition()).orElseThrow().log().offsets().logEndOffset();
-        // tag::ask-diverging[]
         if (request.lastFetchedEpoch() >= 0) {
             return diverging(ours, logEndOffset, request.lastFetchedEpoch(), request.fetchOffset());
         }
-        // end::ask-diverging[]
         // a consumer that does not want to be compared, or a follower without records, whose log may begin after the end of ours
         return request.role() == FetchRole.FOLLOWER && request.fetchOffset() > logEndOffset
                 ? Optional.of(ours.endOf(request.lastFetchedEpoch(), logEndOffset)) : Optional.empty();

@@ -27,7 +27,6 @@ public final class EpochTruncation implements Truncation {
     }
 
     @Override
-    // tag::diverged[]
     public void diverged(PartitionLog log, int epoch, long endOffset) throws IOException {
         var newEnd = newEnd(epochs.of(log.partition()), log.offsets().logEndOffset(), new EpochEnd(epoch, endOffset));
         if (newEnd < log.offsets().logStartOffset()) {
@@ -36,7 +35,6 @@ public final class EpochTruncation implements Truncation {
             log.truncateTo(newEnd);
         }
     }
-    // end::diverged[]
 
     /**
      * Returns where our log must end, so that the next Fetch can continue from there. The records after that are removed.

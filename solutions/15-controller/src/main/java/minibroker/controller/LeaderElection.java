@@ -39,14 +39,12 @@ public final class LeaderElection {
         }
         for (var topic : next.topics().values()) {
             for (var now : topic.partitions().values()) {
-                // tag::elect[]
                 var changed = clean(next, now);
                 if (changed.leader() == NOBODY && uncleanAllowed.test(topic.name()) && canBeUnclean(next, now)) {
                     records.addAll(unclean(next, now));
                 } else if (!changed.equals(now)) {
                     records.add(changed);
                 }
-                // end::elect[]
             }
         }
         return records;

@@ -79,11 +79,9 @@ public final class MarkerWriter implements ApiHandler {
             return Errors.INVALID_REQUEST;
         }
         var hasNextEpoch = marker.transactionVersion() >= StoredTransaction.RAISES_EPOCH;
-        // tag::ask-marker[]
         return partitions.led(partition).map(led -> led.producer(marker.producerId()))
                 .map(producer -> producer.markerError(marker.producerEpoch(), marker.coordinatorEpoch(), hasNextEpoch))
                 .orElse(Errors.NOT_LEADER_OR_FOLLOWER);
-        // end::ask-marker[]
     }
 
     private void append(TxnMarkerEntry marker, TopicIdPartition partition, Consumer<Errors> then) {

@@ -86,12 +86,10 @@ public final class PendingOffsets implements CoordinatorLog.State {
 
     private void end(Key key, long producerId, boolean isCommit) {
         byGroup.computeIfPresent(key.groupId(), (groupId, partitions) -> {
-            // tag::apply-marker[]
             partitions.computeIfPresent(key.partition(), (partition, pending) -> {
                 pending.end(producerId, isCommit).ifPresent(offsets::replay);
                 return pending.isEmpty() ? null : pending;
             });
-            // end::apply-marker[]
             return partitions.isEmpty() ? null : partitions;
         });
     }

@@ -115,19 +115,15 @@ final class IsolationState implements DerivedState {
         if (position == 0) {
             rolled(segmentBaseOffset);                         // a replay does not call it
         }
-        // tag::report-batch[]
         if (batch.isTransactional() && !batch.isControl()) {
             index.appended(batch.producerId(), batch.baseOffset());
         }
-        // end::report-batch[]
     }
 
     @Override
     public void transactionEnded(BatchHeader batch, TransactionMarker marker) {
         lastMarkerOffset = batch.baseOffset();
-        // tag::report-marker[]
         index.ended(batch.producerId(), batch.baseOffset(), marker.isCommit());
-        // end::report-marker[]
         if (!marker.isCommit() && ++abortMarkers == ABORTS_PER_SNAPSHOT) {
             saveAborted(batch.nextOffset());
         }
@@ -194,11 +190,9 @@ final class IsolationState implements DerivedState {
     private List<AbortedTransaction> aborted(long from, long to) throws IOException {
         var found = new ArrayList<AbortedTransaction>();
         files.forEachSnapshot(from, to, snapshot -> addTo(found, snapshot.restore().aborted(from, to)));
-        // tag::list-aborted[]
         addTo(found, index.aborted(from, to));
         found.sort(Comparator.comparingLong(AbortedTransaction::firstOffset));
         return found;
-        // end::list-aborted[]
     }
 
     /**
