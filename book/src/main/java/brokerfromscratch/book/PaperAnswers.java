@@ -90,7 +90,7 @@ final class PaperAnswers {
             var question = isRules ? "" : "*" + fold.group(2) + "*";
             answers.append('\n').append(question).append('\n').append(fold.group(3));
             return "%s\nYou'll find <<our-answers,%s>>%s"
-                .formatted(question, isRules ? "the rules that the checks enforce" : "our answer", AT_THE_END);
+                .formatted(question, isRules ? fold.group(2).replaceFirst("^The ", "the ") : "our answer", AT_THE_END);
         });
     }
 

@@ -25,8 +25,7 @@ record StepSlides(Path root, String name) {
     /** The first sentence after a step's minutes names its files and methods. */
     private static final Pattern FILES = Pattern.compile("(?m)^\\*\\d+ minutes\\* · (.*?)(?:\\. .*)?$");
     private static final Pattern LISTING = Pattern.compile("(?ms)^----$.*?^----$");
-    /** A listing from a layer's source shows the code that calls a step, and is no example. */
-    private static final String CALLER = "include::{root}/solutions/";
+    private static final Pattern PROMISE = Pattern.compile("(?m)^\\*Your promise:\\* .+(?:\\n.+)*");
 
     /** @param part 0 for a complete step, or the number of its piece with the tag {@code must-N} in the chapter */
     record Step(Map<?, ?> yaml, int part, int minutes, boolean hasExample, boolean hasNotes) {
@@ -102,8 +101,8 @@ record StepSlides(Path root, String name) {
 
     private String slide(Step step) throws IOException {
         var text = String.join("", tagged("step-" + step.number()));
-        var example = LISTING.matcher(text).results().map(MatchResult::group)
-            .filter(listing -> step.hasExample && !listing.contains(CALLER)).findFirst();
+        var example = LISTING.matcher(text).results().map(MatchResult::group).filter(listing -> step.hasExample).findFirst();
+        var promise = PROMISE.matcher(text).results().map(found -> found.group() + "\n\n").findFirst().orElse("");
         var requirements = requirements(step, text).replaceAll("\\[\\[must-.*?]]", "").replaceFirst(";\\s*\\z", ".");
         return """
             [.step#%s]
@@ -119,7 +118,7 @@ record StepSlides(Path root, String name) {
             [.commands]
             %s
 
-            """.formatted(step.id(), step.title(), step.minutes, place(step, text), example.orElse(""), requirements,
+            """.formatted(step.id(), step.title(), step.minutes, place(step, text), example.orElse(""), promise + requirements,
             commands(step));
     }
 

@@ -30,12 +30,13 @@ class DecksTest {
     }
 
     @Test
-    @DisplayName("shows a step's folded rules as a plain list, and doesn't take its caller for an example")
+    @DisplayName("shows a step's promise and its folded rules, but not its worked answer")
     void foldedRules(@TempDir Path work) throws IOException {
-        new StepSlides(ROOT, "13-replication").includedIn("= A\n\nstep::3[example]\n", work, problems);
+        new StepSlides(ROOT, "13-replication").includedIn("= A\n\nstep::3[]\n", work, problems);
 
-        assertThat(work.resolve("13-replication-step-3.adoc")).content(UTF_8).contains("Your code must\n\n. return nothing")
-            .doesNotContain("====", "include::");
+        assertThat(work.resolve("13-replication-step-3.adoc")).content(UTF_8)
+            .containsSubsequence("*Your promise:* a producer", "Your code must\n\n. return nothing")
+            .doesNotContain("====", "Nothing at 99");
     }
 
     @Test
