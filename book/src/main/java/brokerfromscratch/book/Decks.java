@@ -38,6 +38,7 @@ final class Decks {
         "book/pictures/picture.css");
 
     private static final Pattern TRANSCRIPT = Pattern.compile("(?s)<span class=\"prompt\">jshell.*?(?=</code>)");
+    private static final Pattern NOTES = Pattern.compile("(?s)<aside class=\"notes\">.*?</aside>");
 
     private final Path root;
     private final Path target;
@@ -128,7 +129,7 @@ final class Decks {
             for (var deck : decks) {
                 try {
                     var slides = Listings.withPrompts(press.deck(root.resolve(deck.file()), checkedText(deck), ATTRIBUTES));
-                    var html = Timing.forTheClock(withAnswersOnKeys(titles.in(slides, deck)));
+                    var html = Timing.forTheClock(withAnswersOnKeys(titles.in(withoutBookLinksInNotes(slides), deck)));
                     printed.put(deck.name(), html.replace("</body>", SCRIPTS + "</body>"));
                 } catch (IllegalArgumentException | NoSuchFileException e) {
                     problems.add(Sources.slashes(deck.file()), e.getMessage());
@@ -143,6 +144,12 @@ final class Decks {
     static String withAnswersOnKeys(String html) {
         return TRANSCRIPT.matcher(html).replaceAll(code -> Matcher.quoteReplacement("<span>"
             + code.group().replaceAll("</kbd>\n(?!<span class=\"prompt\">)", "$0</span><span class=\"fragment\">") + "</span>"));
+    }
+
+    /** Notes include parts of a chapter, whose links into the book would lead nowhere from a deck. */
+    static String withoutBookLinksInNotes(String html) {
+        return NOTES.matcher(html).replaceAll(notes ->
+            Matcher.quoteReplacement(notes.group().replaceAll("(?s)<a href=\"(?!https?:)[^>]*>(.*?)</a>", "$1")));
     }
 
     private String checkedText(Deck deck) throws IOException {
