@@ -84,13 +84,11 @@ final class BatchCleaner {
     }
 
     private boolean rememberAll(Iterable<Record> records) {
-        // tag::first-pass[]
         for (var record : records) {
             if (record.offset() >= firstDirtyOffset && !cleaner.remember(record)) {
                 return false;
             }
         }
-        // end::first-pass[]
         return true;
     }
 
@@ -135,10 +133,8 @@ final class BatchCleaner {
         if (kept.isEmpty()) {
             return isNeeded(batch) && !batch.isControl() ? CompactedBatch.empty(batches, position) : NOTHING;
         }
-        // tag::horizon[]
         var isCompacted = batch.lastOffset() < compactedEndOffset();
         var horizon = willExpire ? DeleteHorizon.next(storedHorizon, isCompacted, nowMs, deleteRetentionMs) : storedHorizon;
-        // end::horizon[]
         if (kept.size() == batch.recordCount() && horizon.equals(storedHorizon)) {
             return batches.slice(position, batch.sizeInBytes());
         }
@@ -149,9 +145,7 @@ final class BatchCleaner {
         if (batch.isControl()) {
             return !isObsolete || !isExpired || isNeeded(batch);         // the marker of a transaction goes as a tombstone does
         }
-        // tag::second-pass[]
         return !isObsolete && cleaner.keeps(record, isExpired);
-        // end::second-pass[]
     }
 
     private boolean isNeeded(BatchHeader batch) {
