@@ -95,7 +95,13 @@ final class Navigation {
     }
 
     private String chapters(Course.Part part, Page here) {
-        return part.chapters().stream().map(chapter -> chapter(chapter, here)).collect(Collectors.joining());
+        return part.chapters().stream().map(chapter -> chapter(chapter, here) + sequel(chapter, here))
+            .collect(Collectors.joining());
+    }
+
+    private String sequel(Course.Chapter chapter, Page here) {
+        return Sources.chapterAndLab(chapter).findFirst().flatMap(Sources::sequelOf).map(pages::get)
+            .map(page -> unnumbered(page.source(), page.title(), here)).orElse("");
     }
 
     private String unnumbered(Path source, String text, Page here) {

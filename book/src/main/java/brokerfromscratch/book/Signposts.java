@@ -28,8 +28,6 @@ final class Signposts extends Treeprocessor {
     private static final Path CHAPTERS = BOOK.resolve("chapters");
     /** A command that leads to a page. The group is a chapter's number or another page's name. */
     private static final Pattern OPENS_A_PAGE = Pattern.compile("(?:book|start) (.+)");
-    /** More would not make a readable sentence, and each offered page names the one after it. */
-    private static final int MOST_OFFERS = 4;
 
     private final Path root;
 
@@ -67,7 +65,7 @@ final class Signposts extends Treeprocessor {
     }
 
     private Stream<String> on(Map<?, ?> route, Path page) {
-        var stops = stops(route).stream().map(this::pageNamed).toList();
+        var stops = stops(route).stream().map(this::pageNamed).flatMap(Sources::withSequel).toList();
         if (!stops.contains(page)) {
             return Stream.empty();
         }
@@ -76,11 +74,11 @@ final class Signposts extends Treeprocessor {
             next < stops.size() ? "go on with %s.".formatted(link(stops.get(next), page)) : finale(route, page)));
     }
 
+    /** Names only the first offer, because each offered page names the one after it. */
     private String finale(Map<?, ?> route, Path page) {
-        var offers = entries(route.get("then")).limit(MOST_OFFERS).map(offer -> offer(offer, page))
-            .collect(Collectors.joining(", then "));
+        var next = entries(route.get("then")).findFirst().map(offer -> offer(offer, page));
         return "this was the last lab. In its finale, %s: `./lab %s`. After that, go on with %s.".formatted(route.get("shows"),
-            route.get("end"), offers.isEmpty() ? "xref:../index.adoc#routes[another route]" : offers);
+            route.get("end"), next.orElse("xref:../index.adoc#routes[another route]"));
     }
 
     private Stream<String> afterItsEnd(Map<?, ?> route, Path page) {

@@ -19,12 +19,15 @@ record Sources(Path root, Course course) {
     static final String ENDING = "Your application in production";
     static final Path OUTLINE = Path.of("book", "outline.adoc");
     static final Path ON_KUBERNETES = Path.of("book", "own-broker-on-kubernetes.adoc");
-    /** The pages that follow the small broker's last chapter. The chapters among them also have a place in volume 2. */
+    static final Path KUBERNETES_LAB = Path.of("book", "chapters", "26-kubernetes.adoc");
+    static final Path PRODUCTION_CLUSTER = Path.of("book", "production-cluster.adoc");
+    /** The pages that follow the small broker's last chapter. All but {@link #ON_KUBERNETES} also have a place in volume 2. */
     static final List<Subject> AFTER_THE_EXAM = List.of(
         new Subject("stream processing", Path.of("book", "chapters", "12-word-count.adoc")),
         new Subject("high availability", Path.of("book", "chapters", "19-high-availability.adoc")),
         new Subject("Kubernetes", ON_KUBERNETES),
-        new Subject("the Kubernetes lab", Path.of("book", "chapters", "26-kubernetes.adoc")));
+        new Subject("the Kubernetes lab", KUBERNETES_LAB),
+        new Subject("a production cluster", PRODUCTION_CLUSTER));
 
     private static final List<String> FIRST_PAGES = List.of("index.adoc", "preface.adoc", "playground.adoc");
     private static final List<String> ENDING_PAGES = List.of("take-it-to-work.adoc", "streams-in-production.adoc");
@@ -58,11 +61,11 @@ record Sources(Path root, Course course) {
         return pages;
     }
 
-    /** Returns the next page, or one for each volume if the page is in both. */
+    /** Returns the next page, or one for each volume if they continue differently. */
     List<Neighbour> after(Path page) throws IOException {
         var inVolume1 = neighbour(volume1(), page, 1);
         var inTheBook = neighbour(pages(), page, 1);
-        if (isInBothVolumes(page)) {
+        if (isInBothVolumes(page) && !inVolume1.equals(inTheBook)) {
             return List.of(new Neighbour("Next in volume 1", inVolume1.orElseThrow()),
                 new Neighbour("Next in volume 2", inTheBook.orElseThrow()));
         }
@@ -70,11 +73,12 @@ record Sources(Path root, Course course) {
     }
 
     Optional<Neighbour> before(Path page) throws IOException {
+        var inVolume1 = neighbour(volume1(), page, -1);
         var inTheBook = neighbour(pages(), page, -1);
-        if (isInBothVolumes(page)) {
+        if (isInBothVolumes(page) && !inVolume1.equals(inTheBook)) {
             return inTheBook.map(previous -> new Neighbour("Before in volume 2", previous));
         }
-        return neighbour(volume1(), page, -1).or(() -> inTheBook).map(previous -> new Neighbour("Before", previous));
+        return inVolume1.or(() -> inTheBook).map(previous -> new Neighbour("Before", previous));
     }
 
     private static Optional<Path> neighbour(List<Path> order, Path page, int distance) {
@@ -103,10 +107,19 @@ record Sources(Path root, Course course) {
 
     /** Returns the pages that a part can have, whether their files exist or not. */
     static Stream<Path> pagesOf(Course.Part part) {
-        var chapters = part.chapters().stream().flatMap(Sources::chapterAndLab);
+        var chapters = part.chapters().stream().flatMap(Sources::chapterAndLab).flatMap(Sources::withSequel);
         var last = part.buildsTheSmallBroker() ? Stream.of(ON_KUBERNETES, part.questions(), ProgramFiles.PAGE)
             : Stream.of(part.questions());
         return Stream.of(Stream.of(part.opening()), chapters, last).flatMap(pages -> pages);
+    }
+
+    /** Returns the page that continues a chapter, in both volumes and on every route. */
+    static Optional<Path> sequelOf(Path chapter) {
+        return chapter.equals(KUBERNETES_LAB) ? Optional.of(PRODUCTION_CLUSTER) : Optional.empty();
+    }
+
+    static Stream<Path> withSequel(Path chapter) {
+        return Stream.concat(Stream.of(chapter), sequelOf(chapter).stream());
     }
 
     static Stream<Path> chapterAndLab(Course.Chapter chapter) {
@@ -160,7 +173,7 @@ record Sources(Path root, Course course) {
         var pages = new ArrayList<>(adocs("book"));
         Stream.of(FIRST_PAGES, ENDING_PAGES, List.of("README.adoc", "outline.adoc", "manuals.adoc")).map(this::existing)
             .forEach(pages::removeAll);
-        pages.removeAll(List.of(ON_KUBERNETES, ProgramFiles.PAGE));
+        pages.removeAll(List.of(ON_KUBERNETES, PRODUCTION_CLUSTER, ProgramFiles.PAGE));
         pages.sort(Comparator.comparing(page -> BACK_PAGES.indexOf(page.getFileName().toString())));
         return pages;
     }

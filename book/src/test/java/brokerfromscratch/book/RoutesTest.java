@@ -63,10 +63,13 @@ class RoutesTest {
     @DisplayName("each have a signpost at the end of all their chapters, to the next one or to the finale")
     void signposts() {
         for (var route : COURSE.routes()) {
-            var files = route.stops().stream().map(stop -> COURSE.lab(stop).folder() + ".adoc").toList();
-            for (int i = 0; i < files.size(); i++) {
-                assertThat(signposts(files.get(i)).lines()).filteredOn(line -> line.contains(route.title())).singleElement()
-                    .asString().contains(i + 1 < files.size() ? "xref:" + files.get(i + 1) : "./lab " + route.end());
+            var pages = route.stops().stream().map(stop -> Path.of("book", "chapters", COURSE.lab(stop).folder() + ".adoc"))
+                .flatMap(Sources::withSequel).toList();
+            for (int i = 0; i < pages.size(); i++) {
+                var page = pages.get(i);
+                var next = i + 1 < pages.size() ? "xref:" + Sources.linkTo(pages.get(i + 1), page) : "./lab " + route.end();
+                assertThat(new Signposts(ROOT).after(page).lines()).filteredOn(line -> line.contains(route.title()))
+                    .singleElement().asString().contains(next);
             }
         }
         assertThat(signposts("04-wire.adoc")).as("on no route").isEmpty();
@@ -76,13 +79,13 @@ class RoutesTest {
     @DisplayName("lead on after the exam in one order: in chapter 38's ending, in its signpost, and from page to page")
     void afterTheExam() throws IOException {
         var pages = List.of("12-word-count.adoc", "19-high-availability.adoc", "own-broker-on-kubernetes.adoc",
-            "26-kubernetes.adoc", "03-partition-log.adoc", "11-compaction.adoc", "13-replication.adoc", "14-leader-epochs.adoc",
-            "15-controller.adoc", "21-transactions.adoc", "22-read-committed.adoc");
+            "26-kubernetes.adoc", "production-cluster.adoc", "03-partition-log.adoc", "11-compaction.adoc", "13-replication.adoc",
+            "14-leader-epochs.adoc", "15-controller.adoc", "21-transactions.adoc", "22-read-committed.adoc");
 
         assertThat(section("outline.adoc", "Volume 1. Build a broker")).containsSubsequence(pages);
-        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages.subList(0, 4))
+        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages.subList(0, 5))
             .contains("outline.adoc#after-volume-1");
-        assertThat(signposts("38-own-failures.adoc")).containsSubsequence(pages.subList(0, 4));
+        assertThat(signposts("38-own-failures.adoc")).contains(pages.get(0)).doesNotContain(pages.get(1));
         for (int i = 1; i < pages.size(); i++) {
             var name = pages.get(i - 1);
             var page = Path.of("book", Character.isDigit(name.charAt(0)) ? "chapters" : "", name);
@@ -107,7 +110,7 @@ class RoutesTest {
     void volume1(@TempDir Path work) throws IOException {
         var sources = Sources.of(ROOT);
         var pages = Stream.of("chapters/38-own-failures", "chapters/12-word-count", "chapters/19-high-availability",
-            "own-broker-on-kubernetes", "chapters/26-kubernetes", "parts/viii-questions")
+            "own-broker-on-kubernetes", "chapters/26-kubernetes", "production-cluster", "parts/viii-questions")
             .map(name -> "book/" + name + ".adoc").toList();
 
         for (int i = 1; i < pages.size(); i++) {
@@ -126,14 +129,16 @@ class RoutesTest {
     }
 
     @Test
-    @DisplayName("leave a chapter of both volumes its place in volume 2")
+    @DisplayName("leave a chapter of both volumes and its sequel their place in volume 2")
     void volume2() throws IOException {
         var sources = Sources.of(ROOT);
         var kubernetes = Path.of("book/chapters/26-kubernetes.adoc");
 
-        assertThat(sources.after(kubernetes))
+        assertThat(sources.after(kubernetes)).containsExactly(new Sources.Neighbour("Next", Sources.PRODUCTION_CLUSTER));
+        assertThat(sources.after(Sources.PRODUCTION_CLUSTER))
             .endsWith(new Sources.Neighbour("Next in volume 2", kubernetes.resolveSibling("27-security.adoc")));
-        assertThat(Volume.LARGE.has(kubernetes, sources.course())).isTrue();
+        assertThat(new Manuscript(sources, Volume.LARGE).wholeBook()).containsOnlyOnce("production-cluster.adoc")
+            .containsSubsequence("26-kubernetes.adoc", "production-cluster.adoc", "27-security.adoc");
     }
 
     @Test

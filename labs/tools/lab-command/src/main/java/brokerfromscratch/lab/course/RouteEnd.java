@@ -58,6 +58,10 @@ public record RouteEnd(LearnerContext context, Route route) {
     public List<String> advice() {
         var progress = context.progress();
         var chosen = context.course().route(progress);
+        var isOnThisRoute = chosen.orElse(route).equals(route);
+        if (route.isFromScratch() && isOnThisRoute && route.isFinalePassed(progress) && !nextOffers().isEmpty()) {
+            return afterTheExam(nextOffers().get(0));
+        }
         var lines = new ArrayList<String>();
         if (route.isFinalePassed(progress)) {
             lines.add("This is the end of %s.".formatted(route.title()));
@@ -73,6 +77,12 @@ public record RouteEnd(LearnerContext context, Route route) {
             lines.add(new NextStep(context).asParagraph());
         }
         return lines;
+    }
+
+    /** The course goes on after the exam, in a fixed order, so there is nothing to choose from. */
+    private static List<String> afterTheExam(Offer next) {
+        return List.of("Your broker is finished. To show it: " + LearnerContext.type(PUBLISH),
+            "The course goes on with %s: %s".formatted(next.purpose(), LearnerContext.type(next.command())));
     }
 
     private List<Offer> allOffers() {

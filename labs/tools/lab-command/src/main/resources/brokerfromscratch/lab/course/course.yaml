@@ -33,6 +33,7 @@ routes:
     - {command: book 19, purpose: high availability}
     - {command: book own-broker-on-kubernetes, purpose: Kubernetes}
     - {command: start 26, purpose: the Kubernetes lab}
+    - {command: book production-cluster, purpose: a production cluster}
     - {command: start 03, purpose: retention}
     - {command: start 11, purpose: compaction}
     - {command: start 13, purpose: in-sync replicas}

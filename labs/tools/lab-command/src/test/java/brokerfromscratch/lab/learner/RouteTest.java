@@ -249,8 +249,12 @@ class RouteTest {
         assertThat(nextOffer()).endsWith("lab start 26");
 
         finish("26");
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the route from scratch. Try retention");
-        for (var lab : List.of("03", "11", "13", "14", "15", "21", "22")) {
+        assertThat(nextOffer()).endsWith("lab book production-cluster");
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("Try a production cluster", "then retention");
+        assertThat(course.recommended(learner.progress())).isEqualTo("03");
+
+        finish("03");
+        for (var lab : List.of("11", "13", "14", "15", "21", "22")) {
             assertThat(labAfterCurrent()).contains(lab);
             assertThat(nextOffer()).endsWith("lab start " + lab);
             assertThat(course.recommended(learner.progress())).isEqualTo(lab);
@@ -274,7 +278,7 @@ class RouteTest {
     }
 
     @Test
-    @DisplayName("from scratch offers nothing after its exam that is done already, and nothing twice")
+    @DisplayName("from scratch ends its exam with one next step, which is not done already")
     void doneBeforeTheExam() throws IOException {
         finish("12", "02", "06", "07", "13", "17", "20");
         new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
@@ -283,9 +287,7 @@ class RouteTest {
 
         var advice = new RouteEnd(context, course.route(learner.progress()).orElseThrow()).advice();
 
-        assertThat(advice).doesNotHaveDuplicates().first().isEqualTo("This is the end of the route from scratch.");
-        assertThat(String.join("\n", advice)).contains("lab book 19", "lab start 26", "lab start 15")
-            .doesNotContain("start 12", "start 13", "route short");
+        assertThat(advice).hasSize(2).last().asString().contains("goes on with high availability").endsWith("lab book 19");
     }
 
     @Test
