@@ -2,4 +2,4 @@ seen: "A member expires while its JoinGroup is held"
 task: expire
 replace: "!member.isWaiting && "
 with: ""
-message: "can't send heartbeats"
+message: "heartbeats can't reach you"

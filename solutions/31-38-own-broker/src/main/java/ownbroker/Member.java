@@ -19,7 +19,7 @@ final class Member {
     byte[] assignment = new byte[0];
     /** True if it has sent its JoinGroup for the next generation. */
     boolean hasRejoined;
-    /** True while we hold one of its requests, because it cannot send heartbeats then. */
+    /** True while we hold one of its requests, because its heartbeats can't reach us then. */
     boolean isWaiting;
     long sessionEndsAtMs;
 

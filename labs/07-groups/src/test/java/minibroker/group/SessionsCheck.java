@@ -45,7 +45,7 @@ class SessionsCheck {
         sessions.restart(0, "a", TIMEOUT_MS);
         sessions.suspend("a");
         expect("the ended sessions one minute later", sessions.ended(60_000)).toBe(List.of(),
-            "a waits for the others to join, and sends no heartbeats meanwhile. It must not be removed for that.");
+            "a waits for the others to join, and no heartbeat arrives meanwhile. It must not be removed for that.");
         sessions.restart(60_000, "a", TIMEOUT_MS);
         expect("the ended sessions 10 s after a was answered", sessions.ended(70_000)).must("silent").toBe(List.of("a"),
             "After the answer, a must send heartbeats again.");

@@ -39,7 +39,7 @@ class SilenceCheck {
         brokers.note("the first member is silent, with a session timeout of 4 s; the second one has 2 s, and waits in JoinGroup");
 
         var joined = waiting.join("The silent member must be removed by a timer, because no request comes meanwhile. The other "
-            + "one cannot send heartbeats while you hold its JoinGroup, so it stays.");
+            + "one stays, because its heartbeats can't reach you while you hold its JoinGroup.");
 
         caller.expect("the number of members", joined.members().size(), 1,
             "The dead member is not a part of the new generation.");
@@ -59,8 +59,8 @@ class SilenceCheck {
         var follower = first.isLeader() ? second : first;
         brokers.note("the leader never sends its plan; the first member has a session timeout of 4 s, and the second one 2 s");
 
-        var why = "The silent leader is removed, and that begins a rebalance. The other member cannot send heartbeats while you "
-            + "hold its SyncGroup, so it stays.";
+        var why = "The silent leader is removed, and that begins a rebalance. The other member stays, because its heartbeats "
+            + "can't reach you while you hold its SyncGroup.";
         caller.expectError("the error for the SyncGroup that has waited", caller.answerTo(follower.sendSync(), why),
             Errors.REBALANCE_IN_PROGRESS, why);
 

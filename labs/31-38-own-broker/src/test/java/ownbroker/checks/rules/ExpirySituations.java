@@ -65,7 +65,7 @@ final class ExpirySituations extends GroupPlay {
     private void expectDue(Player player) {
         var isLate = phase != Phase.STABLE && sandbox.nowMs() >= phaseBeganMs + player.request.rebalanceTimeoutMs();
         if (player.isWaiting || sandbox.nowMs() < player.sessionEndsAtMs && !isLate) {
-            fail(player + " was removed", player.isWaiting ? "A member can't send heartbeats while you hold its request."
+            fail(player + " was removed", player.isWaiting ? "A member's heartbeats can't reach you while you hold its request."
                 : "This member's session goes on, and it hasn't kept the group waiting for longer than it asked for.");
         }
     }

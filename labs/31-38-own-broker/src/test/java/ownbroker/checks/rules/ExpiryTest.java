@@ -48,7 +48,7 @@ class ExpiryTest extends GroupScenario {
         tickAfter(3_600, "Anna", "Ben");
         join("Cleo");
         tickAfter(60, "Anna");
-        require(names().contains("Cleo"), "Cleo was removed", "She can't send heartbeats while you hold her JoinGroup.");
+        require(names().contains("Cleo"), "Cleo was removed", "Her heartbeats can't reach you while you hold her JoinGroup.");
         expectMembers("[Anna, Cleo]", "Ben's session is over, but Anna still has time to join again.");
         tickAfter(250, "Anna");
         expectMembers("[Cleo]", "Anna's program hangs, so Cleo would wait forever. Cleo herself has come in time.");
@@ -65,7 +65,7 @@ class ExpiryTest extends GroupScenario {
         tell("Ben sends SyncGroup and waits for Anna's plan.");
         hold("Ben", true);
         tickAfter(200, "Anna");
-        expectMembers("[Anna, Ben]", "Anna still has time, and Ben can't send heartbeats while he waits.");
+        expectMembers("[Anna, Ben]", "Anna still has time, and Ben's heartbeats can't reach you while he waits.");
         tickAfter(110, "Anna");
         expectMembers("[Ben]", "A member can keep the others waiting at the second meeting, too.");
     }
