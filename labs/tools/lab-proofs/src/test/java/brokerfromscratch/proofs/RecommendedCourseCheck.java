@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.brokers.machine.Checkout;
 import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.brokers.machine.Stamp;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.LabClassPath;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
@@ -20,8 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -35,8 +40,15 @@ class RecommendedCourseCheck {
     private static final String PROJECT = "labs/31-38-own-broker";
     private static final String FINISHED = "solutions/31-38-own-broker";
     private static final Pieces OURS = Pieces.read(BUILT.root().resolve(FINISHED));
+    private static final Piece FIRST = OURS.tasks().get(0);
+    private static final String STUB = "throw new UnsupportedOperationException(\"Your turn: self\");";
+    private static final String WRONG = "return new Node(0, \"127.0.0.1\", 1);";
+    private static final String RIGHT = String.join("\n", FIRST.task().body());
+    private static final String SCRIPT = OS.WINDOWS.isCurrentOs() ? "lab.cmd" : "lab";
 
     private static Path root;
+
+    private String withStub;
 
     @BeforeAll
     static void copyCourse(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws IOException {
@@ -47,6 +59,7 @@ class RecommendedCourseCheck {
         }
         var classPath = LabClassPath.of(BUILT);
         var files = new ArrayList<>(List.of(BUILT.listOfJars(), BUILT.commandJar(), BUILT.plainCommandJar(), BUILT.brokerJar()));
+        files.add(BUILT.root().resolve(SCRIPT));
         files.addAll(classPath.ours());
         files.addAll(classPath.thirdParty());
         for (var file : files) {
@@ -54,24 +67,47 @@ class RecommendedCourseCheck {
             Files.createDirectories(copy.getParent());
             Files.copy(file, copy);
         }
+        Stamp.ofJars(root).save(List.of());         // so that the script builds nothing
     }
 
     @Test
-    @DisplayName("the first task goes from start through a wrong and a right answer to a green check")
+    @DisplayName("the first task goes from start through a wrong and a right answer under a piped watch to a green check")
     void firstTask() throws IOException {
-        var task = OURS.tasks().get(0);
-        var file = Folders.fill(root.resolve(PROJECT + "/src/main/java"), OwnBrokerSource.EMPTY.files()).resolve(task.path());
-        var stub = "throw new UnsupportedOperationException(\"Your turn: self\");";
+        start();
+        try (var watch = RunningWatch.piped(command("watch"))) {
+            watch.shows("Checking 31-own-topics whenever you save", "open    Settings.self");
 
-        assertThat(lab(0, "start", "--tasks")).containsPattern("write +Settings.self");
-        var given = Files.readString(file);
-        assertThat(given).contains(stub);
+            save(WRONG);
+            watch.shows("FAILED  Settings.self");
+            assertThat(lab(1, "check", "31", "2", "--rules")).contains("FAILED  Settings.self");
 
-        Files.writeString(file, given.replace(stub, "return new Node(0, \"127.0.0.1\", 1);"));
-        assertThat(lab(1, "check", "31", "2", "--rules")).containsPattern("FAILED +Settings.self");
-
-        Files.writeString(file, given.replace(stub, String.join("\n", task.task().body())));
+            save(RIGHT);
+            watch.shows("ok      Settings.self", "Step 2 is green", "after the change", "Step 2  green");
+        }
         assertThat(lab(0, "check")).contains("Step 2 is green", "Get your next task");
+    }
+
+    @Test
+    @Tag("long")
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @DisplayName("watch at a terminal shows a compile error, a failure and a pass, goes on with n, and leaves no process after q")
+    void atTerminal() throws IOException {
+        start();
+        try (var watch = RunningWatch.inTerminal(command("watch"), 100, 40)) {
+            watch.shows("open    Settings.self", "a task is open");
+
+            save("return nonsense;");
+            watch.shows("there is no variable nonsense", "your code doesn't compile");
+            save(WRONG);
+            watch.shows("FAILED  Settings.self", "expected", "a quick test fails");
+            save(RIGHT);
+            watch.shows("ok      Settings.self", "Press n to go on", "the step's checks pass");
+
+            watch.press('n');
+            watch.shows("Lab 31, step 3", "open    Topics.validate", "a task is open");
+            watch.press('q');
+            assertThat(watch.awaitEnd()).isZero();
+        }
     }
 
     @Test
@@ -86,11 +122,33 @@ class RecommendedCourseCheck {
         }
     }
 
+    private void start() throws IOException {
+        Folders.delete(new Repository(root).learner());
+        Folders.fill(sources(), OwnBrokerSource.EMPTY.files());
+        assertThat(lab(0, "start", "--tasks")).containsPattern("write +Settings.self");
+        withStub = Files.readString(sources().resolve(FIRST.path()));
+        assertThat(withStub).contains(STUB);
+    }
+
+    private void save(String answer) throws IOException {
+        Files.writeString(sources().resolve(FIRST.path()), withStub.replace(STUB, answer));
+    }
+
+    private static Path sources() {
+        return root.resolve(PROJECT + "/src/main/java");
+    }
+
     private static String lab(int exitCode, String... words) throws IOException {
-        var command = Processes.java("-Dlab.root=" + root, "-jar", new Repository(root).commandJar().toString());
-        command.addAll(List.of(words));
-        var ended = Processes.run(new ProcessBuilder(command).directory(root.toFile()));
+        var ended = Processes.run(command(words));
         assertThat(ended.exitCode()).as("%s", ended.output()).isEqualTo(exitCode);
         return ended.output();
+    }
+
+    private static ProcessBuilder command(String... words) {
+        var command = new ArrayList<>(OS.WINDOWS.isCurrentOs() ? List.of("cmd", "/c", SCRIPT) : List.of("sh", SCRIPT));
+        command.addAll(List.of(words));
+        var builder = new ProcessBuilder(command).directory(root.toFile());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return builder;
     }
 }
