@@ -100,6 +100,8 @@ class RecommendedCourseCheck {
             watch.shows("there is no variable nonsense", "your code doesn't compile");
             save(WRONG);
             watch.shows("FAILED  Settings.self", "expected", "a quick test fails");
+            Folders.delete(root.resolve(PROJECT + "/target"));          // as mvn clean does
+            Folders.delete(root.resolve("target/lab/rules"));           // as another command does after a long break
             save(RIGHT);
             watch.shows("ok      Settings.self", "Press n to go on", "the step's checks pass");
 

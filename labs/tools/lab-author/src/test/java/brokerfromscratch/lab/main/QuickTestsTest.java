@@ -1,9 +1,11 @@
 package brokerfromscratch.lab.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.brokers.machine.Checkout;
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
@@ -80,6 +82,26 @@ class QuickTestsTest {
         var report = tests.ofTasks(write(with(REFUSED, body)), List.of(REFUSED));
 
         assertThat(report.failures()).contains("my guess", "at Replication.onRefused");
+    }
+
+    @Test
+    @DisplayName("passes a right answer after its folder has been deleted")
+    void afterClean() throws IOException {
+        var sources = write(with(REFUSED, REFUSED.task().body()));
+        tests.ofTasks(sources, List.of(REFUSED));
+
+        Folders.deleteIfPossible(folder.resolve("rules"));
+
+        assertThat(tests.ofTasks(sources, List.of(REFUSED)).of(REFUSED).kind()).isEqualTo(Kind.PASSED);
+    }
+
+    @Test
+    @DisplayName("doesn't judge a failure if a compiled class was deleted meanwhile")
+    void duringClean() throws IOException {
+        var sources = write(with(REFUSED, Task.bodyOf("new java.io.File(\"../classes/ownbroker/Main.class\").delete();")));
+
+        assertThatThrownBy(() -> tests.ofTasks(sources, List.of(REFUSED))).isInstanceOf(NotJudged.class)
+            .hasMessageContainingAll("not judged", "Main.class", "try again");
     }
 
     @Test

@@ -129,12 +129,15 @@ public final class CheckEngine implements AutoCloseable {
             listener.waitsForDebugger(port);
             return RunnerProcess.start(classPath, commandJar, folder, port);
         }
-        if (runner != null) {
-            var warm = runner;
+        while (runner != null || spare != null) {
+            var waiting = runner != null ? runner : takeSpare();
             runner = null;
-            return warm;
+            if (waiting.isUsable()) {
+                return waiting;
+            }
+            waiting.close();
         }
-        return spare != null ? takeSpare() : RunnerProcess.start(classPath, commandJar, folder, 0);
+        return RunnerProcess.start(classPath, commandJar, folder, 0);
     }
 
     private RunnerProcess takeSpare() {
@@ -186,8 +189,9 @@ public final class CheckEngine implements AutoCloseable {
                     fresh.ask(rehearsal.request());
                     rehearsal.listenTo(fresh);
                     return fresh;
-                } catch (IOException e) {
-                    throw broken("a spare process has ended: " + fresh.lastWords());
+                } catch (IOException | NotJudged e) {
+                    fresh.close();
+                    throw new CompletionException(e);       // the next job starts a process of its own
                 }
             });
         }
@@ -203,9 +207,5 @@ public final class CheckEngine implements AutoCloseable {
             spare.thenAccept(RunnerProcess::close);       // no need to wait: it ends when this process ends
             spare = null;
         }
-    }
-
-    static NotJudged broken(String why) {
-        return new NotJudged("the checks could not run: " + why);
     }
 }

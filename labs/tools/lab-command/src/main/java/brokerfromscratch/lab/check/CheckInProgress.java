@@ -211,10 +211,13 @@ final class CheckInProgress {
 
     /** A shutdown hook. The thread that has called System.exit is still inside that call. */
     private void processEnds() {
+        var exits = Thread.getAllStackTraces().values().stream().filter(CheckInProgress::isExit).toList();
+        if (exits.isEmpty()) {
+            return;                                 // a signal is ending the process, and the exit code says so
+        }
         var running = turn.getAndSet(null);
         if (running != null) {
-            var where = Thread.getAllStackTraces().values().stream().filter(CheckInProgress::isExit).map(learner::in)
-                .filter(lines -> !lines.isEmpty()).findFirst().orElse(List.of());
+            var where = exits.stream().map(learner::in).filter(lines -> !lines.isEmpty()).findFirst().orElse(List.of());
             var message = "System.exit was called, which ends the whole process" + inFirst(where);
             tell(running, running.check.ended(Status.FAILED, message).in(where)
                 .suspecting("A layer must never end the process. Throw an exception instead, and let the caller decide."));

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
@@ -34,8 +35,8 @@ final class CheckSession {
     private List<LessonRegion> lessons = List.of();
     private Compiled compiledChecks;                // null if they must be compiled
 
-    /** The checks are compiled again only if one of them has changed, or the declarations of the learner's classes have. */
-    private record Compiled(Path classes, Snapshot source, Set<String> declared) {}
+    /** The checks are compiled again only if one of them has changed or is gone, or the learner's declarations have changed. */
+    private record Compiled(Path classes, Snapshot source, Set<String> declared, Set<String> onDisk) {}
 
     CheckSession(LabClassPath classPath, Consumer<RunnerMessage> send, Runnable end) {
         this.classPath = classPath;
@@ -143,15 +144,16 @@ final class CheckSession {
 
     private Optional<Problem> compileChecks(RunnerRequest request, LearnerClasses classes, Path checkClasses) {
         var sources = sourcesOfChecks(Path.of(request.checks()));
-        var wanted = new Compiled(checkClasses, Snapshot.of(sources), declared);
-        if (wanted.equals(compiledChecks) && Files.isDirectory(checkClasses)) {
+        var source = Snapshot.of(sources);
+        Supplier<Compiled> state = () -> new Compiled(checkClasses, source, declared, ChildLoader.classesIn(checkClasses));
+        if (Files.isDirectory(checkClasses) && state.get().equals(compiledChecks)) {
             return Optional.empty();
         }
         compiledChecks = null;
         var libraries = new ArrayList<>(classes.folders(Set.of()));
         libraries.addAll(classPath.all());
         var errors = compilation.compile(sources, libraries, checkClasses);
-        compiledChecks = errors.isEmpty() ? wanted : null;
+        compiledChecks = errors.isEmpty() ? state.get() : null;
         return problem(Kind.CHECKS_DO_NOT_COMPILE, errors, request);
     }
 

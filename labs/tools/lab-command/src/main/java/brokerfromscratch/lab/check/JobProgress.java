@@ -5,6 +5,7 @@ import brokerfromscratch.lab.marks.OpenTodo;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ final class JobProgress {
     private final JobListener listener;
     private final long began = System.nanoTime();
     private final Map<String, CheckResult> checks = new LinkedHashMap<>();
+    private final RunFiles files = new RunFiles();
+    private final Set<String> killedIn = new HashSet<>();       // the checks that have had their second try
     private Problem problem;
     private boolean isPlanned;
     private boolean isOver;
@@ -42,6 +45,7 @@ final class JobProgress {
         this.sources = Fingerprint.of(job.sources());
         this.limitMs = limitMs;
         this.listener = listener;
+        files.add(job.work().resolve(WorkLock.FILE));
     }
 
     /** Enters the results of checks that needn't run again. */
@@ -83,16 +87,18 @@ final class JobProgress {
         while (true) {
             var message = next(process);
             if (message instanceof RunnerMessage.Stopped stopped) {
+                requireFairRun(process);
                 problem = stopped.problem();
             } else if (message instanceof RunnerMessage.Planned planned) {
                 isPlanned = true;
+                noteCompiledFiles();
                 planned.checks().forEach(check -> checks.putIfAbsent(check.name(), check));
             } else if (message instanceof RunnerMessage.Started started) {
                 running = started.name();
                 announceMoment(checks.get(running));
                 listener.started(checks.get(running), report());
             } else if (message instanceof RunnerMessage.Ended ended) {
-                ended(ended.check());
+                ended(ended.check(), process);
             } else if (message instanceof RunnerMessage.Over over) {
                 isRunnerReusable = over.reusable();
                 losses += over.reusable() ? 0 : 1;
@@ -123,7 +129,25 @@ final class JobProgress {
         }
     }
 
-    private void ended(CheckResult check) {
+    private void noteCompiledFiles() {
+        files.requireIntact();                      // or the plan may lack some checks
+        var classes = new LearnerClasses(job.work(), job.lab());
+        classes.folders(Set.of()).forEach(files::addContentOf);
+        files.addContentOf(job.work().resolve("checks"));
+        if (job.judge() instanceof OutsideRun) {
+            files.addContentOf(classes.program());
+        }
+    }
+
+    private void requireFairRun(RunnerProcess process) {
+        files.requireIntact();
+        process.requireFairRun();
+    }
+
+    private void ended(CheckResult check, RunnerProcess process) {
+        if (check.status() == Status.FAILED) {
+            requireFairRun(process);
+        }
         if (check.hasNoVerdict()) {
             throw new NotJudged("your code was not judged, because %s. Try again when the computer has less to do"
                 .formatted(check.message().substring(CheckResult.SKIPPED.length())));
@@ -136,16 +160,21 @@ final class JobProgress {
         job.judge().ended(check, report(), listener);
     }
 
-    /** The process has ended without a message. Between two checks, another one can continue. */
+    /** The process has ended without a message. Another one can continue, and repeats a check that was killed from outside. */
     void processDied(RunnerProcess process) {
         isRunnerReusable = false;
+        var lastWords = process.lastWords();
+        if (running != null && process.seemsKilled() && killedIn.add(running)) {
+            running = null;
+            return;
+        }
         losses++;
         isOver |= losses >= LOSSES;
         if (running != null) {
-            var message = "the process running your code exited (" + process.lastWords() + ")";
-            ended(checks.get(running).ended(Status.FAILED, message).suspecting("Is Runtime.halt called somewhere?"));
+            var failed = checks.get(running).ended(Status.FAILED, "the process running your code exited (" + lastWords + ")");
+            ended(failed.suspecting("Is Runtime.halt called somewhere?"), process);
         } else if (isOver) {
-            throw CheckEngine.broken("their process exited between two checks (" + process.lastWords() + ")");
+            throw NotJudged.broken("its process exited between two checks (" + lastWords + ")");
         }
     }
 

@@ -53,6 +53,9 @@ public final class LastPass {
 
     /** Saves a pass, unless it's already known. A failure deletes the last pass, which may have been luck. */
     public void note(LabReport report) {
+        if (!ResultsFile.isFor(report)) {
+            return;
+        }
         try {
             if (!passes(report)) {
                 Files.deleteIfExists(file);

@@ -16,19 +16,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Starts and uses the process of the learner's code. Not thread-safe. */
 public final class RunnerProcess implements AutoCloseable {
     private static final int START_TIMEOUT_MS = 120_000;
     private static final int POLL_MS = 200;
+    /** The exit codes after SIGHUP, SIGINT, SIGKILL and SIGTERM. */
+    private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143);
 
     private final Process process;
     private final Output output;
     private final Socket socket;
     private final ObjectOutputStream requests;
     private final ObjectInputStream messages;
+    private final RunFiles files = new RunFiles();
+    private Path temporary;
 
     /** What the process prints without {@code System.out}. Only the beginning is kept, because there may be no end. */
     private record Output(CapturedOutput kept, Thread reader) {
@@ -76,9 +82,12 @@ public final class RunnerProcess implements AutoCloseable {
                 ChildProcess.joined(classPath.ours())));
             var process = new ProcessBuilder(command).directory(temporary.toFile()).redirectErrorStream(true).start();
             process.getOutputStream().close();
-            return connect(process, Output.of(process), door, password, debugPort != 0);
+            var started = connect(process, Output.of(process), door, password, debugPort != 0);
+            started.temporary = temporary;
+            Stream.concat(Stream.of(temporary, commandJar), classPath.all().stream()).forEach(started.files::add);
+            return started;
         } catch (IOException e) {
-            throw new NotJudged("the process for your code cannot be started: " + e, e);
+            throw NotJudged.broken("its process cannot be started (" + e + ")");
         }
     }
 
@@ -118,7 +127,28 @@ public final class RunnerProcess implements AutoCloseable {
             Processes.kill(process);
             throw NotJudged.busy("its process did not start", START_TIMEOUT_MS);
         }
-        throw new NotJudged("the process for your code did not start. Its output: " + String.join("\n", output.lines()).strip());
+        throw NotJudged.broken("its process did not start (" + String.join("\n", output.lines()).strip() + ")");
+    }
+
+    /** Returns the files that this process needs for as long as it runs. */
+    public RunFiles files() {
+        return files;
+    }
+
+    /** Ask this before each new run, because anything can happen to a process that waits for the next save. */
+    public boolean isUsable() {
+        return process.isAlive() && files.areIntact();
+    }
+
+    /** Call this before blaming the learner for a failure. It throws {@link NotJudged} if no code could have passed. */
+    public void requireFairRun() {
+        files.requireIntact();
+        RunFiles.requireRoomIn(temporary);
+    }
+
+    /** Call this after {@link #lastWords}. The learner's code can exit with the same codes, but then it does so again. */
+    public boolean seemsKilled() {
+        return !process.isAlive() && KILLED.contains(process.exitValue());
     }
 
     public void ask(Serializable request) throws IOException {

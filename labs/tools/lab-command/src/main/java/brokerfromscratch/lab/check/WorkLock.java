@@ -13,6 +13,8 @@ import java.nio.file.StandardOpenOption;
  * system releases it when its owner ends.
  */
 final class WorkLock implements AutoCloseable {
+    static final String FILE = "lock";
+
     private static final long POLL_MS = 20;
     private static final long SILENT_MS = 3_000;
 
@@ -33,7 +35,7 @@ final class WorkLock implements AutoCloseable {
     static WorkLock on(Path work, JobListener listener) {
         try {
             Files.createDirectories(work);
-            var channel = FileChannel.open(work.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            var channel = FileChannel.open(work.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             waitFor(channel, listener);
             return new WorkLock(channel);
         } catch (IOException e) {

@@ -13,7 +13,6 @@ import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.tasks.Passed;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -66,10 +65,14 @@ final class QuickTests implements AutoCloseable {
 
     private RulesReport test(OwnBrokerLab lab, List<Piece> tasks) {
         try {
-            tests = tests == null ? new RulesRun(context.repository(), lab.check(), lab::pieces) : tests;
+            if (tests == null) {
+                // Outside the learner's project, because on Windows, mvn clean can't delete the folder of a running process.
+                var job = lab.check().withWork(context.repository().root().resolve("target/lab"));
+                tests = new RulesRun(context.repository(), job, lab::pieces);
+            }
             return tests.ofTasks(lab.sourceRoot(), tasks);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw NotJudged.byDisk(e);
         }
     }
 

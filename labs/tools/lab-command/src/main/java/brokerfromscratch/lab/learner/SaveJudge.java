@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
@@ -14,6 +15,7 @@ import brokerfromscratch.lab.screen.Findings;
 import brokerfromscratch.lab.screen.Findings.Stage;
 import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.slips.Occasion;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -73,8 +75,9 @@ final class SaveJudge {
             if (!isOutdated(found)) {
                 stage.accept(found);
             }
-        } catch (NotJudged e) {
-            publish.accept(found.at(Stage.NOT_JUDGED).withRemarks(List.of(e.getMessage())));
+        } catch (LabException | UncheckedIOException e) {
+            var why = e instanceof UncheckedIOException failure ? NotJudged.byDisk(failure.getCause()) : e;
+            publish.accept(found.at(Stage.NOT_JUDGED).withRemarks(List.of(why.getMessage())));
         }
     }
 
@@ -144,6 +147,9 @@ final class SaveJudge {
         }
 
         private void conclude(LabReport report) {
+            if (!ResultsFile.isFor(report)) {
+                throw new NotJudged("your code was not judged: " + String.join("\n", report.problem().lines()));
+            }
             save(report);
             store(tested, () -> ResultsFile.write(report, work));
             publish.accept(tested.with(Checks.of(job, report, Optional.empty())).with(project.outlook(tested.quick()))

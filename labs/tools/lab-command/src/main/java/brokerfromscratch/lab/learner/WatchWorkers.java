@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.JobListener;
@@ -43,6 +44,8 @@ final class WatchWorkers implements SaveJudge.Tools {
             work.run();
         } catch (RuntimeException e) {
             failure = e;
+        } catch (LinkageError e) {
+            failure = new LabException("a build has replaced this command's classes, so start it again (" + e + ")", e);
         }
     }
 

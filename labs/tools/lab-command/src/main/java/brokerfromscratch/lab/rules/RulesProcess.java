@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabClassPath;
 import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.RunFiles;
 import brokerfromscratch.lab.check.RunnerMessage;
 import brokerfromscratch.lab.check.RunnerProcess;
 import brokerfromscratch.lab.check.TemporaryFiles;
@@ -34,6 +35,7 @@ final class RulesProcess implements AutoCloseable {
     private final Path work;
     private RunnerProcess runner;                   // null until one is needed
     private List<Path> program = List.of();
+    private RunFiles programFiles = new RunFiles();
 
     RulesProcess(Repository repository, LabClassPath classPath, Path testSources, Path work) {
         this.repository = repository;
@@ -47,13 +49,19 @@ final class RulesProcess implements AutoCloseable {
         start();
         var answer = ask(new RulesRequest.Compile(sources.toAbsolutePath().toString(), ChildProcess.joined(libraries),
             output.toString(), repository.root().toString()), "it was not compiled");
-        return answer instanceof RunnerMessage.Stopped stopped ? Optional.of(stopped.problem()) : Optional.empty();
+        if (answer instanceof RunnerMessage.Stopped stopped) {
+            runner.requireFairRun();
+            return Optional.of(stopped.problem());
+        }
+        return Optional.empty();
     }
 
     /** Chooses the classes for the next tests, and returns all tests. */
     List<QuickTest> load(List<Path> classes) throws IOException {
-        start();
         program = classes;
+        programFiles = new RunFiles();
+        classes.forEach(programFiles::addContentOf);
+        start();
         return ((RulesMessage.Found) ask(new RulesRequest.LoadProgram(ChildProcess.joined(classes)), "JUnit did not start"))
             .tests();
     }
@@ -64,11 +72,17 @@ final class RulesProcess implements AutoCloseable {
     }
 
     Result run(QuickTest test) throws IOException {
-        if (!isRunning()) {
-            load(program);
-        }
         var printed = new ByteArrayOutputStream();
         var tested = awaitEnd(test, printed);
+        if (runner.seemsKilled()) {
+            close();
+            printed.reset();
+            tested = awaitEnd(test, printed);
+        }
+        if (tested.result().ending() != QuickTest.Ending.SUCCESSFUL) {
+            programFiles.requireIntact();
+            runner.requireFairRun();
+        }
         if (!tested.reusable()) {
             close();
         }
@@ -78,7 +92,10 @@ final class RulesProcess implements AutoCloseable {
         return new Result(result.ending(), story.map(RulesProcess::clipped).toList(), result.causes() + text);
     }
 
-    private RulesMessage.Tested awaitEnd(QuickTest test, ByteArrayOutputStream printed) {
+    private RulesMessage.Tested awaitEnd(QuickTest test, ByteArrayOutputStream printed) throws IOException {
+        if (!isRunning()) {
+            load(program);
+        }
         try {
             runner.ask(new RulesRequest.Run(test.id()));
             while (true) {
@@ -99,10 +116,24 @@ final class RulesProcess implements AutoCloseable {
     }
 
     private void start() throws IOException {
+        if (isRunning() && !runner.isUsable()) {
+            close();
+        }
         if (!isRunning()) {
             runner = RunnerProcess.start(RulesSession.class, classPath, repository.plainCommandJar(), work, 0);
+            loadTests();
+        }
+    }
+
+    private void loadTests() throws IOException {
+        try {
             runner.next(PATIENCE_MS);               // it is ready
-            runner.ask(new RulesRequest.LoadTests(compiledTests().toString()));
+            var classes = compiledTests();
+            List.of(testSources, classes).forEach(runner.files()::addContentOf);
+            runner.ask(new RulesRequest.LoadTests(classes.toString()));
+        } catch (IOException | NotJudged e) {
+            close();                                // or the next run would use a process without tests
+            throw e;
         }
     }
 
@@ -118,8 +149,8 @@ final class RulesProcess implements AutoCloseable {
         var fresh = Files.createTempDirectory(cache, "compiling");
         var problem = compile(testSources, classPath.thirdParty(), fresh);
         if (problem.isPresent()) {
-            close();
-            throw new NotJudged("the tests do not compile:\n" + String.join("\n", problem.get().lines()));
+            throw new NotJudged("the tests do not compile. Don't change them; `git diff` shows if one has changed.\n"
+                + String.join("\n", problem.get().lines()));
         }
         try {
             return Files.move(fresh, classes, StandardCopyOption.ATOMIC_MOVE);
@@ -138,7 +169,7 @@ final class RulesProcess implements AutoCloseable {
             return answer;
         } catch (IOException e) {
             var failure = e instanceof SocketTimeoutException ? NotJudged.busy(late, PATIENCE_MS)
-                : new NotJudged("the tests could not run: their process exited (" + runner.lastWords() + ")", e);
+                : NotJudged.broken("the process of the tests exited (" + runner.lastWords() + ")");
             close();
             throw failure;
         }

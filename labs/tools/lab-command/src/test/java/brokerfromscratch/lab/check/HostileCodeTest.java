@@ -104,6 +104,24 @@ class HostileCodeTest {
     }
 
     @Test
+    @DisplayName("the exit code of a kill fails a check only if it comes again, because anybody can kill a process")
+    void killed() throws IOException {
+        var once = "try { if (new java.io.File(\"once\").createNewFile()) Runtime.getRuntime().halt(137); } catch (Exception e) { }";
+
+        assertThat(check(once + " return n;").checks()).hasSize(3).allMatch(CheckResult::passed);
+        assertThat(during("Runtime.getRuntime().halt(137); return n;").message()).contains("exit code 137");
+    }
+
+    @Test
+    @DisplayName("a failure isn't judged if the compiled checks were deleted meanwhile, and the next run compiles them again")
+    void cleaned() throws IOException {
+        var clean = "new java.io.File(System.getProperty(\"lab.output\"), \"checks/tally/CountCheck.class\").delete();";
+
+        assertThatThrownBy(() -> check(clean + " return -1;")).isInstanceOf(NotJudged.class).hasMessageContaining("try again");
+        assertThat(check("return n;").checks()).hasSize(3).allMatch(CheckResult::passed);
+    }
+
+    @Test
     @DisplayName("memory that runs out costs its check")
     void outOfMemory() throws IOException {
         assertThat(during("return new byte[1_000_000_000].length;").message()).isEqualTo("memory ran out (256 MB): in Tally.count, Tally.java:5");
