@@ -21,10 +21,11 @@ import java.util.List;
  * @param output    the lines that the code has printed
  * @param unshown   the number of bytes that were not captured
  * @param broken    the requirement that its failure names; usually, and without a failure, it is {@code must}
+ * @param earlierLab the number of the lab from which it is repeated, in labs 32 to 38; otherwise empty
  */
 public record CheckResult(String className, String method, String title, String must, boolean isReview, int step,
         boolean isMoment, Status status, String message, String expected, String got, String suspicion, List<String> where,
-        List<String> output, long unshown, double seconds, String broken) implements Serializable {
+        List<String> output, long unshown, double seconds, String broken, String earlierLab) implements Serializable {
     static final String TOOK_TOO_LONG = "it had not finished after";
     /** Begins the message of a check that cannot run on this system. It counts as passed, so that it blocks nobody. */
     static final String SKIPPED = "skipped: ";
@@ -34,7 +35,7 @@ public record CheckResult(String className, String method, String title, String 
             Status status, String message, String expected, String got, String suspicion, List<String> where, List<String> output,
             long unshown, double seconds) {
         this(className, method, title, must, isReview, step, isMoment, status, message, expected, got, suspicion, where, output,
-            unshown, seconds, must);
+            unshown, seconds, must, "");
     }
 
     /** A check that has not run yet. */
@@ -83,17 +84,17 @@ public record CheckResult(String className, String method, String title, String 
     private CheckResult withFinding(Status status, String message, String expected, String got, String suspicion,
             List<String> where) {
         return new CheckResult(className, method, title, must, isReview, step, isMoment, status, message, expected, got,
-            suspicion, where, output, unshown, seconds, broken);
+            suspicion, where, output, unshown, seconds, broken, earlierLab);
     }
 
     private CheckResult withRun(List<String> output, long unshown, double seconds) {
         return new CheckResult(className, method, title, must, isReview, step, isMoment, status, message, expected, got,
-            suspicion, where, output, unshown, seconds, broken);
+            suspicion, where, output, unshown, seconds, broken, earlierLab);
     }
 
     CheckResult breaking(String broken) {
         return new CheckResult(className, method, title, must, isReview, step, isMoment, status, message, expected, got,
-            suspicion, where, output, unshown, seconds, broken);
+            suspicion, where, output, unshown, seconds, broken, earlierLab);
     }
 
     /** True if it has failed because of another requirement than its own, so that its title would mislead. */
@@ -107,23 +108,28 @@ public record CheckResult(String className, String method, String title, String 
     }
 
     /** Returns this check of an earlier lab as a part of the moment of a later one, in labs 31 to 38. */
-    CheckResult fromLab(String earlier) {
-        return planned(className, method, "Lab %s, %s: %s".formatted(earlier, isMoment ? "the moment" : "step " + step, title),
-            must, false, 0, true);
+    public CheckResult fromLab(String earlier) {
+        var titleThere = "Lab %s, %s: %s".formatted(earlier, isMoment ? "the moment" : "step " + step, title);
+        return new CheckResult(className, method, titleThere, must, false, 0, true, status, message, expected, got, suspicion,
+            where, output, unshown, seconds, broken, earlier);
     }
 
     /** True for a result of {@link #fromLab}. */
     public boolean isOfEarlierLab() {
-        return isMoment && title.matches("Lab \\d\\d, .*");
-    }
-
-    /** Returns the number of the lab that such a result belongs to. */
-    public String earlierLab() {
-        return title.replaceFirst("Lab (\\d\\d), .*", "$1");
+        return !earlierLab.isEmpty();
     }
 
     public boolean passed() {
         return status == Status.PASSED;
+    }
+
+    public boolean failed() {
+        return status == Status.FAILED;
+    }
+
+    /** True if it has failed, or has reached code that is not written yet. */
+    public boolean isOpen() {
+        return failed() || status == Status.TODO;
     }
 
     /** True if it counts as passed only because it cannot run on this system. */

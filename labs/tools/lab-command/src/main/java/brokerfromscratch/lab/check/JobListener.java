@@ -37,7 +37,7 @@ public interface JobListener {
     /** In labs 32 to 38: the lab's own moment has ended, and the earlier labs' checks can take minutes. */
     default void earlierLabsBegin(LabReport soFar) {}
 
-    /** In labs 32 to 38: all checks of an earlier lab, such as "Lab 31", have passed again. */
+    /** In labs 32 to 38: all checks of an earlier lab, such as "31", have passed again. */
     default void isStillGreen(String earlierLab) {}
 
     /** All other checks have ended. The moment takes some seconds. */

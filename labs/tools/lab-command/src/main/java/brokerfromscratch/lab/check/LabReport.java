@@ -45,6 +45,17 @@ public record LabReport(LabFile lab, Judge judge, Problem problem, List<CheckRes
         return isGreen(ofStep(step));
     }
 
+    /** Returns the numbers of the green steps, in the order in which they were checked. */
+    public List<Integer> greenSteps() {
+        return checks.stream().map(CheckResult::step).distinct().filter(this::isGreen).toList();
+    }
+
+    /** Returns the numbers of the earlier labs whose checks have all passed again, in the order in which they were checked. */
+    public List<String> greenEarlierLabs() {
+        return checks.stream().filter(CheckResult::isOfEarlierLab).map(CheckResult::earlierLab).distinct()
+            .filter(lab -> isGreen(checks.stream().filter(check -> check.earlierLab().equals(lab)).toList())).toList();
+    }
+
     /** True if a random case of the step fails, and none of its examples does. */
     public boolean isInDoubt(int step) {
         var failed = ofStep(step).stream().filter(check -> check.status() == Status.FAILED).toList();

@@ -3,28 +3,30 @@ package brokerfromscratch.lab.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import brokerfromscratch.lab.Repository;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Remembers the small broker's last run if it has passed, so that {@code lab watch} needn't repeat it. Create it before the job
+ * Remembers the small broker's last run if it has passed, so that the next one needn't repeat it. Create it before the job
  * runs. Its file is disposable: if that is missing or damaged, the checks just run again.
  */
 public final class LastPass {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private final CheckJob job;
     private final List<Path> jars;
     private final Path file;
     private final String sources;
     private final String fingerprint;
+
+    private record Saved(String fingerprint, List<CheckResult> checks, double seconds) {}
 
     LastPass(CheckJob job, List<Path> jars) {
         this.job = job;
@@ -41,12 +43,21 @@ public final class LastPass {
 
     /** Returns the job's result if all its checks have passed with the same sources, checks and jars. */
     public Optional<LabReport> report() {
+        return saved().filter(this::passes);
+    }
+
+    /** Returns the lab's own checks, without the story that the learner has read, if only the earlier labs' are left to run. */
+    public List<CheckResult> withoutEarlierLabs() {
+        return saved().filter(report -> report.isCoreGreen() && report.isOwnMomentGreen() && !report.isMomentGreen()).stream()
+            .flatMap(report -> report.withoutStory().checks().stream()).filter(CheckResult::passed).toList();
+    }
+
+    private Optional<LabReport> saved() {
         try {
-            var saved = JSON.readTree(file.toFile()).path(fingerprint);
-            var checks = LastRun.checksIn(saved);
-            return Optional.of(new LabReport(job.lab(), job.judge(), null, checks, saved.path("seconds").asDouble(), sources))
-                .filter(this::passes);
-        } catch (IOException | IllegalArgumentException missingOrDamaged) {
+            return Optional.ofNullable(JSON.readValue(file.toFile(), Saved.class))
+                .filter(saved -> fingerprint.equals(saved.fingerprint()))
+                .map(saved -> new LabReport(job.lab(), job.judge(), null, saved.checks(), saved.seconds(), sources));
+        } catch (IOException missingOrDamaged) {
             return Optional.empty();
         }
     }
@@ -60,7 +71,7 @@ public final class LastPass {
             if (!passes(report)) {
                 Files.deleteIfExists(file);
             } else if (job.seed() == null && isCurrent(report) && report().isEmpty()) {
-                JSON.writeValue(file.toFile(), Map.of(fingerprint, ResultsFile.content(report)));
+                JSON.writeValue(file.toFile(), new Saved(fingerprint, report.checks(), report.seconds()));
             }
         } catch (IOException e) {
             // the verdict stands without this file

@@ -120,11 +120,8 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
     public void ended(CheckResult check, LabReport soFar, JobListener listener) {
         if (!check.isMoment() && soFar.isGreen(check.step())) {
             listener.stepIsGreen(check.step(), soFar);
-        } else if (check.isOfEarlierLab()) {
-            var lab = check.title().replaceFirst(",.*", "");
-            if (soFar.ofMoment().stream().filter(each -> each.title().startsWith(lab + ",")).allMatch(CheckResult::passed)) {
-                listener.isStillGreen(lab);
-            }
+        } else if (soFar.greenEarlierLabs().contains(check.earlierLab())) {
+            listener.isStillGreen(check.earlierLab());
         }
     }
 

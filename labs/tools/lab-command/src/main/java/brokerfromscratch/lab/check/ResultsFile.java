@@ -16,7 +16,7 @@ import java.util.Map;
 /** Writes {@code results.json}, which is for programs. RESULTS.md in labs/tools/lab-command describes it. */
 public final class ResultsFile {
     private static final int SCHEMA = 1;
-    static final String NAME = "results.json";
+    private static final String NAME = "results.json";
 
     private ResultsFile() {}
 

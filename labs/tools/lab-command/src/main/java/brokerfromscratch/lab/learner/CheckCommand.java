@@ -11,7 +11,6 @@ import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.LastPass;
-import brokerfromscratch.lab.check.LastRun;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
@@ -125,7 +124,7 @@ public final class CheckCommand implements Callable<Integer> {
             // A program reads results.json, and expects every check to have run.
             var keepsWaitShort = route.isPresent() && terminal.isInteractive();
             var whole = (keepsWaitShort && typed == null ? TaskRoute.alone(jobFor(lab)) : jobFor(lab)).withSeed(seed);
-            var passed = keepsWaitShort ? justPassed(whole, terminal) : List.<CheckResult>of();
+            var passed = keepsWaitShort ? justPassed(whole, repository, terminal) : List.<CheckResult>of();
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, context.progress().lab(lab.lab()));
             var live = listener(context, lab, engine, route.map(any -> LastPass.of(job, repository)));
@@ -148,9 +147,9 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** Returns the checks that a plain {@code lab check NN} needn't repeat, and says so. */
-    private List<CheckResult> justPassed(CheckJob job, Terminal terminal) {
-        var isPlain = typed != null && step == null && seed == null && !all;
-        var passed = isPlain ? LastRun.passedAlone(job) : List.<CheckResult>of();
+    private List<CheckResult> justPassed(CheckJob job, Repository repository, Terminal terminal) {
+        var isPlain = typed != null && step == null && seed == null && !all && !debug;
+        var passed = isPlain ? LastPass.of(job, repository).withoutEarlierLabs() : List.<CheckResult>of();
         if (!passed.isEmpty()) {
             terminal.say("Lab %s has just passed with this code, so only the earlier labs are left.", job.lab().lab());
         }

@@ -46,8 +46,8 @@ class LiveProgress implements JobListener {
 
     @Override
     public void isStillGreen(String earlierLab) {
-        terminal.say("%s is still green.", earlierLab);
-        update.ifPresent(each -> each.earlierLabPassed(earlierLab.replace("Lab ", "")));
+        terminal.say("Lab %s is still green.", earlierLab);
+        update.ifPresent(each -> each.earlierLabPassed(earlierLab));
     }
 
     /** Prints the report of a job that has ended. The other parameters are those of {@link ReportText#of}. */

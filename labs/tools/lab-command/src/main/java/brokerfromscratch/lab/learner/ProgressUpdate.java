@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
@@ -17,7 +16,6 @@ import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Saves the results of a lab's checks in the learner's progress, and says what follows from them. */
 final class ProgressUpdate {
@@ -53,13 +51,11 @@ final class ProgressUpdate {
             return;
         }
         new Milestones(progress).checked(report);
-        var earlierLabs = report.ofMoment().stream().filter(CheckResult::isOfEarlierLab)
-            .collect(Collectors.groupingBy(CheckResult::earlierLab));
-        earlierLabs.values().removeIf(checks -> !checks.stream().allMatch(CheckResult::passed));
-        earlierLabs.keySet().forEach(this::earlierLabPassed);
+        var earlierLabs = report.greenEarlierLabs();
+        earlierLabs.forEach(this::earlierLabPassed);
         if (lab instanceof OwnBrokerLab && !context.hasPace(Pace.DESIGN)
                 && report.sources().equals(Fingerprint.of(lab.sourceRoot()))) {
-            Passed.of(context).noteGreen(stop -> earlierLabs.containsKey(String.valueOf(stop.lab()))
+            Passed.of(context).noteGreen(stop -> earlierLabs.contains(String.valueOf(stop.lab()))
                 || lab.lab().equals(String.valueOf(stop.lab())) && report.isGreen(stop.step()));
         }
         saveMoment(report);

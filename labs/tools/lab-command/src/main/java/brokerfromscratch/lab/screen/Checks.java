@@ -4,9 +4,7 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * How far the checks of one save have come.
@@ -33,15 +31,11 @@ public record Checks(LabReport report, Optional<CheckResult> running, long wante
     }
 
     public Optional<Integer> lastGreenStep() {
-        return report.checks().stream().map(CheckResult::step).filter(report::isGreen).reduce((first, second) -> second);
+        return report.greenSteps().stream().reduce((first, second) -> second);
     }
 
-    /** Returns the number of the last earlier lab whose checks have all passed again. */
     public Optional<String> lastGreenLab() {
-        var byLab = report.checks().stream().filter(CheckResult::isOfEarlierLab)
-            .collect(Collectors.groupingBy(CheckResult::earlierLab));
-        return byLab.keySet().stream().filter(lab -> byLab.get(lab).stream().allMatch(CheckResult::passed))
-            .max(Comparator.naturalOrder());
+        return report.greenEarlierLabs().stream().reduce((first, second) -> second);
     }
 
     long ended() {

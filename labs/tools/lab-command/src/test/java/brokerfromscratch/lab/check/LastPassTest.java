@@ -7,8 +7,10 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,26 @@ class LastPassTest {
 
         Folders.write(folder.resolve(file), "changed");
         assertThat(lastPass(job).report()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"java/Main.java", "checks/NewCheck.java", "a.jar"})
+    @DisplayName("of a lab alone leaves only the earlier labs to a full run, until a file changes")
+    void labAlone(String file) throws IOException {
+        lastPass(job.withJudge(OutsideRun.complete().withoutEarlierLabs())).note(withEarlierLab(Status.NOT_RUN));
+        assertThat(lastPass(job).withoutEarlierLabs()).extracting(CheckResult::step).containsExactly(1, 2, 3, 0);
+
+        Folders.write(folder.resolve(file), "changed");
+        assertThat(lastPass(job).withoutEarlierLabs()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("of a full run doesn't shorten the next full run")
+    void fullRun() {
+        lastPass(job).note(withEarlierLab(Status.PASSED));
+
+        assertThat(lastPass(job).report()).hasValue(withEarlierLab(Status.PASSED));
+        assertThat(lastPass(job).withoutEarlierLabs()).isEmpty();
     }
 
     @Test
@@ -84,5 +106,13 @@ class LastPassTest {
         var moment = CheckResult.planned("Check", "moment", "a client", "", false, 0, true).ended(ofMoment, "")
             .printing(List.of("a story"), 0);
         return new LabReport(job.lab(), job.judge(), null, List.of(step, moment), 1, Fingerprint.of(job.sources()));
+    }
+
+    private LabReport withEarlierLab(Status status) {
+        var checks = new ArrayList<>(Stream.of(1, 2, 3, 0)
+            .map(step -> CheckResult.planned("Check", "step" + step, "", "", false, step, step == 0).ended(Status.PASSED, ""))
+            .toList());
+        checks.add(checks.get(0).fromLab("30").ended(status, ""));
+        return new LabReport(job.lab(), job.judge(), null, checks, 1, Fingerprint.of(job.sources()));
     }
 }

@@ -28,7 +28,7 @@ class OutsideRunTest {
             run.ended(checks.get(i), new LabReport(null, run, null, checks, 1), listener);
         }
 
-        assertThat(told).containsExactly("Lab 32");
+        assertThat(told).containsExactly("32");
     }
 
     private static CheckResult check(String lab, boolean isMoment) {

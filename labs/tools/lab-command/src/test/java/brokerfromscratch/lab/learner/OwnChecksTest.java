@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
-import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
-import brokerfromscratch.lab.check.LastRun;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.check.Status;
@@ -121,26 +118,6 @@ class OwnChecksTest {
         assertThat(check(32, Status.NOT_RUN)).contains("Get your next task").doesNotContain("example");
     }
 
-    @Test
-    @DisplayName("needn't run again in the full run, unless that has run since, or the code has changed")
-    void notRepeated() throws IOException {
-        var job = Course.of(course.repository()).ownBrokerLab(38).check();
-        writeResults(job, Status.PASSED);
-        assertThat(LastRun.passedAlone(job)).isEmpty();
-
-        writeResults(job, Status.NOT_RUN);
-        assertThat(LastRun.passedAlone(job)).extracting(CheckResult::step).containsExactly(1, 2, 3, 0);
-        assertThat(LastRun.passedAlone(Course.of(course.repository()).ownBrokerLab(37).check())).isEmpty();
-
-        Folders.write(job.sources().resolve("ownbroker/Added.java"), "class Added {}");
-        assertThat(LastRun.passedAlone(job)).isEmpty();
-    }
-
-    private void writeResults(CheckJob job, Status ofEarlierLabs) {
-        var checks = report(38, ofEarlierLabs).checks();
-        ResultsFile.write(new LabReport(job.lab(), job.judge(), null, checks, 1, Fingerprint.of(job.sources())), job.work());
-    }
-
     /** Gives the project all code up to this step, with our answers. */
     private void beAt(int lab, int step) throws IOException {
         var project = course.ownBroker();
@@ -173,7 +150,7 @@ class OwnChecksTest {
         var checks = new ArrayList<CheckResult>();
         file.steps().forEach(step -> checks.add(result("a step", step.number(), Status.PASSED, List.of())));
         checks.add(result("a client", 0, Status.PASSED, List.of("3000 readings arrived")));
-        IntStream.range(31, lab).forEach(each -> checks.add(result("Lab " + each + ", step 1: x", 0, ofEarlierLabs, List.of())));
+        IntStream.range(31, lab).forEach(each -> checks.add(result("x", 1, ofEarlierLabs, List.of()).fromLab("" + each)));
         var judge = ofEarlierLabs == Status.NOT_RUN ? OutsideRun.complete().withoutEarlierLabs() : OutsideRun.complete();
         return new LabReport(file, judge, null, checks, 1);
     }

@@ -154,7 +154,7 @@ class PaceTest {
     @DisplayName("counts a lab as done whose checks have passed as part of a later one")
     void earlierLab() throws Exception {
         course.progress().started("33");
-        printed(context -> new LiveProgress(context, labs.get(2), true).isStillGreen("Lab 31"));
+        printed(context -> new LiveProgress(context, labs.get(2), true).isStillGreen("31"));
 
         assertThat(course.progress().lab("31").isFinished()).isTrue();
         assertThat(course.progress().lab("32").isFinished()).isFalse();
