@@ -17,8 +17,4 @@ public record LessonRegion(int step, String file, String member, String todo, in
     public boolean isWholeMembers() {
         return todo == null;
     }
-
-    boolean contains(int line) {
-        return firstLine <= line && line <= lastLine;
-    }
 }

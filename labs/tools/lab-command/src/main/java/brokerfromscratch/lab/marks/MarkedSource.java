@@ -51,10 +51,6 @@ public final class MarkedSource {
         return lab;
     }
 
-    String shownAs() {
-        return shownAs;
-    }
-
     /** False for a manifest, whose marks may be anywhere. */
     public boolean isJava() {
         return file.endsWith(".java");
