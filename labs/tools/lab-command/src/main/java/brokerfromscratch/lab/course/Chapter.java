@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.RulesFold;
 import brokerfromscratch.lab.marks.StandIns;
 import java.nio.file.Files;
 import java.util.List;
@@ -26,7 +27,6 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Matches a step, or one of its parts. The group is its number. */
     private static final Pattern STEP = Pattern.compile("(?s)// tag::step-(\\d+)\\[].*?// end::step-\\1\\[]");
     private static final Pattern MUST = Pattern.compile("\\[\\[(must-[\\w-]+)]]");
-    private static final String RULES = "[%collapsible.rules]";
 
     /** Matches a listing of given code. The group is its stand-in, which the text around it explains. */
     private static final Pattern GIVEN_CODE =
@@ -55,7 +55,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
 
     /** Returns what {@link #withoutRules} leaves out of a step. */
     public static List<String> foldsOf(CourseLab lab, int step) {
-        var folds = STEP.matcher(sourceOf(lab)).results().filter(part -> numberOf(part) == step && part.group().contains(RULES))
+        var folds = STEP.matcher(sourceOf(lab)).results().filter(part -> numberOf(part) == step && RulesFold.isIn(part.group()))
             .flatMap(part -> FOLDED.matcher(part.group()).results()).map(MatchResult::group);
         return ofExcerpt(lab, folds.collect(Collectors.joining("\n"))).lines();
     }
@@ -63,7 +63,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     private static String rulesClosed(CourseLab lab, String text, IntPredicate isGreen) {
         var note = "[Folded. To read it, press f while " + LearnerContext.type("watch", lab.lab()) + " is at this step.]";
         return STEP.matcher(text).replaceAll(part -> Matcher.quoteReplacement(
-            part.group().contains(RULES) && !isGreen.test(numberOf(part)) ? closed(part.group(), note) : part.group()));
+            RulesFold.isIn(part.group()) && !isGreen.test(numberOf(part)) ? closed(part.group(), note) : part.group()));
     }
 
     private static int numberOf(MatchResult step) {
