@@ -1,10 +1,10 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.PrintedCommand;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -13,9 +13,6 @@ import java.util.stream.Collectors;
  * @param ofTasks returns the advice for a learner who does this lab task by task
  */
 public record NextStep(LearnerContext context, Function<CourseLab, Optional<String>> ofTasks) {
-    private static final Pattern COMMAND =
-        Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| short| \\w+(?:-\\w+)+| \\.\\./\\S+)+|lab (check|start)");
-
     public NextStep(LearnerContext context) {
         this(context, lab -> Optional.empty());
     }
@@ -29,8 +26,7 @@ public record NextStep(LearnerContext context, Function<CourseLab, Optional<Stri
 
     /** Breaks any advice in the same way. */
     public static String wrapped(String sentence) {
-        var unbroken = COMMAND.matcher(sentence).replaceAll(command -> command.group().replace(' ', Paragraph.NO_BREAK));
-        return Paragraph.indented("", unbroken);
+        return Paragraph.indented("", PrintedCommand.keptTogether(sentence));
     }
 
     public String inOneLine() {

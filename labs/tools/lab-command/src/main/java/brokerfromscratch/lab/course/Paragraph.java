@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.PrintedCommand;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Breaks text into lines of {@value #WIDTH} columns, but not at a no-break space. */
 public final class Paragraph {
-    public static final char NO_BREAK = '\u00a0';
+    public static final char NO_BREAK = PrintedCommand.NO_BREAK;
     static final int WIDTH = 80;
     /** The indentation, and a list item's mark or a label before a column: {@code 2. } or {@code your code  }. */
     private static final Pattern HANGING = Pattern.compile(" *(?:\\d+\\. |[*+\\u2713] |\\S+(?: \\S+)? {2,})?");
