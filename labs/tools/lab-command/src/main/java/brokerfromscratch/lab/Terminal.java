@@ -5,10 +5,13 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /** The terminal: prints lines and asks questions. Any thread may print; lines are not mixed. */
 public final class Terminal {
@@ -19,6 +22,10 @@ public final class Terminal {
     private final Charset charset;
     private final boolean blocks;
     private final boolean interactive;
+    private Consumer<Said> recorder = said -> { };
+
+    /** @param isHighlight true if the text is worth a row on a screen that has no room for all of them */
+    public record Said(String text, boolean isHighlight) {}
 
     /** A terminal with this encoding. */
     public Terminal(PrintStream out, Charset charset) {
@@ -41,6 +48,13 @@ public final class Terminal {
     /** Prints to {@code out}. Questions cannot be asked. */
     public static Terminal into(PrintStream out) {
         return new Terminal(out, InputStream.nullInputStream(), StandardCharsets.UTF_8, false);
+    }
+
+    /** Adds to a list instead of printing. */
+    public static Terminal recording(List<Said> all) {
+        var terminal = into(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        terminal.recorder = all::add;
+        return terminal;
     }
 
     /** Prints to {@code out}, and reads answers from {@code in}: for tests. */
@@ -104,7 +118,18 @@ public final class Terminal {
     }
 
     public void say(String format, Object... arguments) {
-        out.println(arguments.length == 0 ? format : String.format(Locale.ROOT, format, arguments));
+        print(false, format, arguments);
+    }
+
+    /** Prints a line like any other, but records it as a highlight. */
+    public void highlight(String format, Object... arguments) {
+        print(true, format, arguments);
+    }
+
+    private void print(boolean isHighlight, String format, Object... arguments) {
+        var text = arguments.length == 0 ? format : String.format(Locale.ROOT, format, arguments);
+        recorder.accept(new Said(text, isHighlight));
+        out.println(text);
     }
 
     /** Prints a line with a short title in the first column. */
