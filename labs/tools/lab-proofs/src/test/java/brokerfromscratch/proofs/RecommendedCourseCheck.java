@@ -94,12 +94,13 @@ class RecommendedCourseCheck {
     void atTerminal() throws IOException {
         start();
         try (var watch = RunningWatch.inTerminal(command("watch"), 100, 40)) {
-            watch.shows("open    Settings.self", "a task is open");
+            var task = watch.shows("self: ", "getHostString", "open    Settings.self", "a task is open").stream()
+                .takeWhile(line -> !line.startsWith("open ")).toArray(String[]::new);
 
             save("return nonsense;");
-            watch.shows("there is no variable nonsense", "your code doesn't compile");
+            assertThat(watch.shows("there is no variable nonsense", "your code doesn't compile")).startsWith(task);
             save(WRONG);
-            watch.shows("FAILED  Settings.self", "expected", "a quick test fails");
+            assertThat(watch.shows("FAILED  Settings.self", "expected", "a quick test fails")).startsWith(task);
             Folders.delete(root.resolve(PROJECT + "/target"));          // as mvn clean does
             Folders.delete(root.resolve("target/lab/rules"));           // as another command does after a long break
             save(RIGHT);

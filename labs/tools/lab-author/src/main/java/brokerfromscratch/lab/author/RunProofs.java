@@ -5,7 +5,7 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
-import brokerfromscratch.lab.check.RequirementMark;
+import brokerfromscratch.lab.check.Requirements;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.steps.Mistake;
@@ -63,8 +63,8 @@ final class RunProofs {
         var against = new ArrayList<>(problemOf(report));
         report.checks().stream().filter(check -> check.passed() && !check.isMoment())
                 .forEach(check -> against.add(check.name() + " passes on the starter"));
-        report.checks().stream().filter(check -> check.status() == Status.FAILED)
-                .filter(check -> RequirementMark.isFolded(check, places.course().home()))
+        var page = new Requirements(places.course().home());
+        report.checks().stream().filter(check -> check.failed() && page.isFolded(check.must()))
                 .forEach(check -> against.add(check.name() + " fails on the starter, which gives its folded rule away"));
         report.ofMoment().stream().filter(check -> moment == When.ALWAYS && !check.passed())
                 .forEach(check -> against.add("completed with finished code, %s: %s".formatted(check.name(), messageOf(check))));

@@ -119,7 +119,7 @@ final class DetourWalk {
         }
         if (random.nextInt(4) > 0) {
             var tests = List.of(new Verdict.Test("a test", Verdict.Kind.PASSED, List.of(), null));
-            Passed.of(here.context()).note(new RulesReport(List.of(),
+            Passed.of(here.context()).note(new RulesReport(Optional.empty(),
                 open.stream().map(task -> new Verdict(task, "", tests)).toList()));
         }
     }

@@ -50,7 +50,7 @@ class WatchSequenceTest implements SaveJudge.Tools {
     private static final Piece COMMIT = Computer.OURS.named(33, "commit-entry");
     private static final Piece FIND = Computer.OURS.named(33, "intact-entries");
     private static final String WITHOUT_FORCE = "journal.append(entry); return entry.applyTo(state);";
-    private static final String[] CELEBRATION = {"***", "Your code works", "You have finished"};
+    private static final String[] CELEBRATION = {"***", "own checks pass", "You have finished"};
     private static final int MOMENT = 0;
 
     private final Map<Piece, String> withStub = new HashMap<>();
@@ -98,7 +98,8 @@ class WatchSequenceTest implements SaveJudge.Tools {
         assertThat(press('n')).contains("lab book 33", "findEntries is not written yet", "Which entries survived?")
             .doesNotContain("Press n");
         assertThat(results()).doesNotExist();
-        assertThat(save(FIND, "oops")).contains("does not compile", "oops").doesNotContain("not written yet");
+        assertThat(save(FIND, "oops")).contains("Which entries survived?", "Journal.java:", "doesn't compile")
+            .doesNotContain("not written yet");
         press('h');
         assertThat(save(FIND, "throw new Error(\"first\");")).contains("Hint", "a quick test fails");
         press('r');
@@ -154,7 +155,7 @@ class WatchSequenceTest implements SaveJudge.Tools {
 
     private void open() throws IOException {
         var printed = new WatchCommand().open(route, context);
-        session = new WatchSession(new WatchedProject(context, lab, null), this);
+        session = new WatchSession(new WatchedProject(context, lab, null), this, Optional.empty());
         session.judgeFiles(printed);
     }
 

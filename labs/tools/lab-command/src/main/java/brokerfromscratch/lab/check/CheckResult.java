@@ -73,7 +73,7 @@ public record CheckResult(String className, String method, String title, String 
             where, output, unshown, seconds);
     }
 
-    CheckResult printing(List<String> output, long unshown) {
+    public CheckResult printing(List<String> output, long unshown) {
         return withRun(List.copyOf(output), unshown, seconds);
     }
 

@@ -169,8 +169,7 @@ final class CheckSession {
 
     private static Optional<Problem> problem(Kind kind, List<Diagnostic<? extends JavaFileObject>> errors,
             RunnerRequest request) {
-        return errors.isEmpty() ? Optional.empty()
-            : Optional.of(new Problem(kind, CompileError.show(errors, shownFrom(request))));
+        return errors.isEmpty() ? Optional.empty() : Optional.of(CompileError.asProblem(kind, errors, shownFrom(request)));
     }
 
     /** Messages show files relative to this folder, the repository. */

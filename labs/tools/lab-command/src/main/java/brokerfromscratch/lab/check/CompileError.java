@@ -47,6 +47,17 @@ public final class CompileError {
 
     private CompileError() {}
 
+    /** In short, the problem is the first error's place and message. Our plain words need the caret, so javac's stand in. */
+    public static Problem asProblem(Problem.Kind kind, List<Diagnostic<? extends JavaFileObject>> errors, Path relativeTo) {
+        var first = errors.get(0);
+        if (first instanceof Refusal || first.getSource() == null) {
+            return new Problem(kind, show(errors, relativeTo));
+        }
+        var message = PLAIN_WORDS.containsKey(first.getCode()) ? first.getMessage(Locale.ROOT) : message(first).get(0);
+        return new Problem(kind, show(errors, relativeTo),
+            "%s:%d: %s".formatted(Path.of(first.getSource().toUri()).getFileName(), first.getLineNumber(), message));
+    }
+
     /** Returns the first error in full, and the number of others. */
     public static List<String> show(List<Diagnostic<? extends JavaFileObject>> errors, Path relativeTo) {
         var lines = new ArrayList<>(inFull(errors.get(0), relativeTo));

@@ -53,9 +53,4 @@ public record InsideRun() implements Judge {
     public void ended(CheckResult check, LabReport soFar, JobListener listener) {
         // the complete report follows immediately
     }
-
-    @Override
-    public ReportText text(LabReport report, Path home, boolean symbols) {
-        return new ReportText(report, home, symbols);
-    }
 }

@@ -4,11 +4,6 @@ import java.util.Optional;
 
 /** Receives events while a job runs. */
 public interface JobListener {
-    /** In a {@link Watch}, before each run. Returns false to leave out the checks until the next change. */
-    default boolean wantsChecks() {
-        return true;
-    }
-
     /** Returns true to end a job that is still waiting to begin. {@link CheckEngine#abandon} ends one that has begun. */
     default boolean isCancelled() {
         return false;

@@ -48,7 +48,4 @@ public sealed interface Judge extends Serializable permits InsideRun, OutsideRun
     default boolean isDecided(List<CheckResult> checks) {
         return !checks.isEmpty() && checks.stream().noneMatch(check -> check.status() == Status.NOT_RUN);
     }
-
-    /** Returns an empty text for this report. */
-    ReportText text(LabReport report, Path home, boolean symbols);
 }

@@ -62,6 +62,22 @@ public record LabReport(LabFile lab, Judge judge, Problem problem, List<CheckRes
         return !failed.isEmpty() && failed.stream().allMatch(CheckResult::isRandom);
     }
 
+    /** True for labs 31 to 38, whose checks use a whole program and usually end with the first failure. */
+    public boolean isFromOutside() {
+        return judge instanceof OutsideRun;
+    }
+
+    /** Returns the remarks of the code review. They block nobody. */
+    public List<CheckResult> remarks() {
+        return checks.stream().filter(check -> check.isReview() && check.isOpen()).toList();
+    }
+
+    /** Returns the first check that fails, or else the first one whose code is not written. */
+    public Optional<CheckResult> next() {
+        var open = checks.stream().filter(check -> check.isOpen() && !check.isReview()).toList();
+        return open.stream().filter(CheckResult::failed).findFirst().or(() -> open.stream().findFirst());
+    }
+
     public boolean isMomentGreen() {
         return isGreen(ofMoment());
     }

@@ -130,9 +130,4 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
     public boolean isDecided(List<CheckResult> checks) {
         return Judge.super.isDecided(checks) || checks.stream().anyMatch(check -> check.status() == Status.FAILED);
     }
-
-    @Override
-    public ReportText text(LabReport report, Path home, boolean symbols) {
-        return new ReportText.FromOutside(report, home, symbols);
-    }
 }

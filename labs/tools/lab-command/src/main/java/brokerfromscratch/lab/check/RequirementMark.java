@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.check;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,22 +13,19 @@ import java.util.stream.Collectors;
  * @param words as the page lists it
  * @param check the first one that has failed, or else the first one that has not passed, or else the first one
  */
-public record RequirementMark(String words, State state, CheckResult check) {
+public record RequirementMark(String name, String words, State state, CheckResult check) {
     /** In doubt means that its examples pass, but a random case may break it. Open is not written, or not run. */
     public enum State { HOLDS, IN_DOUBT, BROKEN, OPEN }
 
     /**
      * Returns the marks of a step in the order of the page, and then the random calls if only they are left. It is empty unless
      * the page has the requirement of each check. Seen from outside, each check is a requirement.
-     *
-     * @param home the lab's folder
      */
-    public static List<RequirementMark> ofStep(LabReport report, int step, Path home) {
+    public static List<RequirementMark> ofStep(LabReport report, int step, Requirements page) {
         var checks = report.ofStep(step);
-        if (report.judge() instanceof OutsideRun) {
+        if (report.isFromOutside()) {
             return checks.stream().map(check -> of(check.title(), check.must(), List.of(check), false)).toList();
         }
-        var page = new Requirements(home.resolve("README.adoc"));
         var named = checks.stream().filter(check -> !check.isRandom()).collect(Collectors.groupingBy(CheckResult::must));
         if (named.isEmpty() || !page.names().containsAll(named.keySet())) {
             return List.of();
@@ -44,21 +40,13 @@ public record RequirementMark(String words, State state, CheckResult check) {
         return marks;
     }
 
-    /**
-     * Returns true if the page folds this check's requirement. While that requirement is open, neither its words nor the check's
-     * title or name may be shown, unless the reader asks.
-     */
-    public static boolean isFolded(CheckResult check, Path home) {
-        return new Requirements(home.resolve("README.adoc")).isFolded(check.must());
-    }
-
     /** A check that breaks another requirement leaves its own open, because its later assertions have not run. */
     private static RequirementMark of(String words, String name, List<CheckResult> all, boolean isInDoubt) {
         var failed = all.stream().filter(check -> check.status() == Status.FAILED && check.broken().equals(name)).findFirst();
         var checks = all.stream().filter(check -> check.must().equals(name)).toList();
         var open = checks.stream().filter(check -> !check.passed()).findFirst();
-        return failed.map(check -> new RequirementMark(words, State.BROKEN, check))
-            .or(() -> open.map(check -> new RequirementMark(words, State.OPEN, check)))
-            .orElseGet(() -> new RequirementMark(words, isInDoubt ? State.IN_DOUBT : State.HOLDS, checks.get(0)));
+        return failed.map(check -> new RequirementMark(name, words, State.BROKEN, check))
+            .or(() -> open.map(check -> new RequirementMark(name, words, State.OPEN, check)))
+            .orElseGet(() -> new RequirementMark(name, words, isInDoubt ? State.IN_DOUBT : State.HOLDS, checks.get(0)));
     }
 }

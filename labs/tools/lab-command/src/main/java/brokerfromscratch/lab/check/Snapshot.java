@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The sizes and times of sources and resources. Comparing them every 150 ms is cheap, and works on each system.
+ * The sizes and times of sources and resources. Comparing them ten times a second is cheap, and works on each system.
  *
  * @param places the small broker's record, without what was earned, because saving a verdict must not restart the checks
  */
@@ -58,7 +58,7 @@ public record Snapshot(Map<Path, Stamp> files, List<ProjectRecord> places) {
     }
 
     /** Returns the time of the latest change, in milliseconds. If a file was deleted, it is the current time. */
-    long changedSince(Snapshot before) {
+    public long changedSince(Snapshot before) {
         return files.entrySet().stream().filter(file -> !file.getValue().equals(before.files.get(file.getKey())))
             .mapToLong(file -> file.getValue().timeMs()).max().orElseGet(System::currentTimeMillis);
     }

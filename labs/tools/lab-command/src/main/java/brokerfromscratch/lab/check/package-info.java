@@ -8,7 +8,7 @@
  *     JobProgress  &lt;-- RunnerMessage --         Compilation   sources, then signatures, then checks
  *     ReportText, ResultsFile                    ClassRun   the checks of a step, and experiments after a failure
  *                                                CheckInProgress   the check that is running
- *   Watch: a job for each change                 parent loader {JDK, JUnit, third-party}
+ *                                                parent loader {JDK, JUnit, third-party}
  *                                                child loader, one for each run {learner, checks, testkit, broker, layers}
  * </pre>
  *

@@ -127,14 +127,18 @@ public final class CheckCommand implements Callable<Integer> {
             var passed = keepsWaitShort ? justPassed(whole, repository, terminal) : List.<CheckResult>of();
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, context.progress().lab(lab.lab()));
-            var live = listener(context, lab, engine, route.map(any -> LastPass.of(job, repository)));
+            var live = listener(context, lab, route.map(any -> LastPass.of(job, repository)));
             var report = engine.checkRest(job, passed, live);
             if (route.isPresent() && !report.sources().equals(Fingerprint.of(job.sources()))) {
                 terminal.say("You saved a file while the checks ran, so this result is about your earlier code.");
             } else {
                 ResultsFile.write(report, job.work());
             }
-            live.sayReport(report, job.sources(), all, step != null);
+            live.sayReport(report, all, step != null);
+            if (lab instanceof OwnBrokerLab own) {
+                own.differences(job.sources(), report, failed -> withOurAnswers(own, failed, engine, context))
+                    .forEach(terminal::say);
+            }
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
             }
@@ -254,7 +258,16 @@ public final class CheckCommand implements Callable<Integer> {
         return step == null ? report.isCoreGreen() && !report.isMomentRed() : report.problem() == null && report.isGreen(step);
     }
 
-    private LiveProgress listener(LearnerContext context, CourseLab lab, CheckEngine engine, Optional<LastPass> lastPass) {
+    private WithOurAnswers withOurAnswers(OwnBrokerLab own, CheckResult failed, CheckEngine engine, LearnerContext context) {
+        if (!isOfProject() || !context.hasPace(Pace.TASKS)) {
+            return WithOurAnswers.UNKNOWN;
+        }
+        context.terminal().say("");
+        context.terminal().say("You've edited given code, so this check runs again on a copy with our answers ...");
+        return new OurAnswersTrial(own).ofCheck(failed, engine);
+    }
+
+    private LiveProgress listener(LearnerContext context, CourseLab lab, Optional<LastPass> lastPass) {
         var terminal = context.terminal();
         return new LiveProgress(context, lab, sources == null) {
             @Override
@@ -265,16 +278,6 @@ public final class CheckCommand implements Callable<Integer> {
             @Override
             boolean unfolds() {
                 return unfold;
-            }
-
-            @Override
-            WithOurAnswers withOurAnswers(OwnBrokerLab own, CheckResult failed) {
-                if (!isOfProject() || !context.hasPace(Pace.TASKS)) {
-                    return WithOurAnswers.UNKNOWN;
-                }
-                terminal.say("");
-                terminal.say("You've edited given code, so this check runs again on a copy with our answers ...");
-                return new OurAnswersTrial(own).ofCheck(failed, engine);
             }
 
             @Override

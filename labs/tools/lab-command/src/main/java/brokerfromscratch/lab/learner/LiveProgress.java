@@ -1,15 +1,11 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.JobListener;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.slips.WithOurAnswers;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +19,7 @@ class LiveProgress implements JobListener {
     private final Optional<ProgressUpdate> update;
     private boolean isStoryTold;
 
-    /** @param saves false if the sources aren't the learner's */
+    /** @param saves false if the sources aren't the learner's, or if the caller saves the results */
     LiveProgress(LearnerContext context, CourseLab lab, boolean saves) {
         this.lab = lab;
         this.terminal = context.terminal();
@@ -50,24 +46,15 @@ class LiveProgress implements JobListener {
         update.ifPresent(each -> each.earlierLabPassed(earlierLab));
     }
 
-    /** Prints the report of a job that has ended. The other parameters are those of {@link ReportText#of}. */
-    void sayReport(LabReport report, Path sources, boolean all, boolean part) {
-        var untold = isStoryTold ? report.withoutStory() : report;
-        say(unfolds() ? ReportText.unfolded(untold, lab.home(), all, part, terminal.showsBlocks())
-            : ReportText.of(untold, lab.home(), all, part, terminal.showsBlocks()));
-        say(lab instanceof OwnBrokerLab own ? own.differences(sources, report, check -> withOurAnswers(own, check))
-            : lab.differences(sources, report));
-        isStoryTold = false;
+    /** Prints the report of a job that has ended. The other parameters are those of {@link ReportText#lines}. */
+    void sayReport(LabReport report, boolean all, boolean part) {
+        var style = new ReportText.Style(terminal.showsBlocks(), unfolds());
+        say(new ReportText(isStoryTold ? report.withoutStory() : report, lab.home(), style).lines(all, part));
     }
 
     /** Returns true if the reader has asked for the folded requirements. */
     boolean unfolds() {
         return false;
-    }
-
-    /** By default, a failed check isn't repeated, because {@code lab watch} has to be ready for the next save. */
-    WithOurAnswers withOurAnswers(OwnBrokerLab own, CheckResult failed) {
-        return WithOurAnswers.UNKNOWN;
     }
 
     void conclude(LabReport report, boolean isGreen) {

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Runs {@code lab moment} for the screen of {@code lab watch}. As a process of its own, it can be ended at any time. */
 final class MomentProcess implements AutoCloseable {
-    private final List<String> printed = new CopyOnWriteArrayList<>();
+    private List<String> printed = List.of();
     private volatile Process process;       // null before the first start
 
     MomentProcess() {
@@ -30,14 +30,15 @@ final class MomentProcess implements AutoCloseable {
         if (process != null && process.isAlive()) {
             return;
         }
-        printed.clear();
+        var lines = new CopyOnWriteArrayList<String>();     // a new list, because an ended process may still have output
+        printed = lines;
         var repository = lab.repository();
         process = new ProcessBuilder(ChildProcess.java(repository.commandJar().toString(),
             List.of("-Dlab.root=" + repository.root(), "-Dstdout.encoding=UTF-8"), "brokerfromscratch.lab.main.Lab",
             List.of("moment", lab.lab()))).redirectErrorStream(true).start();
         var output = process.inputReader(StandardCharsets.UTF_8);
         Processes.readInBackground(() -> output.lines().forEach(line -> {
-            printed.add(line);
+            lines.add(line);
             afterLine.run();
         }));
     }

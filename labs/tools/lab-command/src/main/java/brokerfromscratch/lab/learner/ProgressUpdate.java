@@ -88,9 +88,13 @@ final class ProgressUpdate {
         }
     }
 
-    /** Saves the result of a job that has ended. If it is green, this says what comes next. */
     void conclude(LabReport report, boolean isGreen) {
         save(report);
+        sayWhatFollows(report, isGreen);
+    }
+
+    /** Says what comes next, if a job has ended green. Its result must have been saved. */
+    void sayWhatFollows(LabReport report, boolean isGreen) {
         var terminal = context.terminal();
         var route = TaskRoute.through(lab, context);
         var isNewlyFinished = isGreen && !wasFinished && isFinished(lab);

@@ -9,7 +9,6 @@ import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.RulesRun;
-import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.tasks.Passed;
 import java.io.IOException;
@@ -74,11 +73,6 @@ final class QuickTests implements AutoCloseable {
         } catch (IOException e) {
             throw NotJudged.byDisk(e);
         }
-    }
-
-    /** Returns true if the step's checks would only find the same stub again, in code that the learner hasn't typed. */
-    boolean saysAll(RulesReport report) {
-        return context.hasPace(Pace.TASKS) && report.has(Verdict.Kind.OPEN);
     }
 
     @Override

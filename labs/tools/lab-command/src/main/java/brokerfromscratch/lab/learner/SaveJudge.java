@@ -10,6 +10,7 @@ import brokerfromscratch.lab.check.LastPass;
 import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.Checks;
 import brokerfromscratch.lab.screen.Findings;
 import brokerfromscratch.lab.screen.Findings.Stage;
@@ -22,13 +23,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Judges each save for the screen of {@code lab watch}: first with the quick tests, and then with the checks. Each of the two has
- * its own thread, so a quick test never waits for a check. Work on a save ends when a later one arrives.
+ * Judges each save for {@code lab watch}: first with the quick tests, and then with the checks. Each of the two has its own
+ * thread, so a quick test never waits for a check. Work on a save ends when a later one arrives.
  */
 final class SaveJudge {
     private final WatchedProject project;
     private final Tools tools;
     private final Consumer<Findings> publish;
+    private final boolean wantsEveryCheck;
     private final Path work;
     private volatile Findings.Save latest;
 
@@ -46,10 +48,14 @@ final class SaveJudge {
         void abandonCheck();
     }
 
-    /** @param publish is called on both threads */
-    SaveJudge(WatchedProject project, Tools tools, Consumer<Findings> publish) {
+    /**
+     * @param wantsEveryCheck true if a program may be reading. Then neither a failed quick test nor a known pass skips a check
+     * @param publish         is called on both threads
+     */
+    SaveJudge(WatchedProject project, Tools tools, boolean wantsEveryCheck, Consumer<Findings> publish) {
         this.project = project;
         this.tools = tools;
+        this.wantsEveryCheck = wantsEveryCheck;
         this.publish = publish;
         work = project.lab().home().resolve("target/lab");
     }
@@ -100,7 +106,7 @@ final class SaveJudge {
         if (mishap.isPresent()) {
             publish.accept(empty.at(Stage.BLOCKED).withRemarks(mishap.get().lines()));
         } else if (project.isTaskByTask()) {
-            var assigned = Findings.of(empty.save(), project.assignment());
+            var assigned = Findings.of(empty.save(), project.assignment().following(empty.assignment()));
             publish.accept(assigned);
             attempt(assigned, this::quickTest);
         } else {
@@ -110,7 +116,8 @@ final class SaveJudge {
 
     private void quickTest(Findings found) {
         var quick = tools.quickTest(project.lab());
-        var saysAll = project.isTaskByTask() && quick.needsWork();
+        var leavesWork = wantsEveryCheck ? quick.report().has(Verdict.Kind.OPEN) : quick.needsWork();
+        var saysAll = project.isTaskByTask() && leavesWork;
         var tested = found.with(quick).with(project.outlook(quick)).at(saysAll ? Stage.TESTED : Stage.CHECKING);
         publish.accept(tested);
         if (!saysAll) {
@@ -142,8 +149,11 @@ final class SaveJudge {
         }
 
         void run() {
-            lastPass.flatMap(LastPass::report).or(() -> tools.check(job, this)).filter(any -> !isCancelled())
-                .ifPresent(this::conclude);
+            knownResult().or(() -> tools.check(job, this)).filter(any -> !isCancelled()).ifPresent(this::conclude);
+        }
+
+        private Optional<LabReport> knownResult() {
+            return lastPass.filter(any -> !wantsEveryCheck).flatMap(LastPass::report);
         }
 
         private void conclude(LabReport report) {
@@ -173,7 +183,7 @@ final class SaveJudge {
         @Override
         public Optional<LabReport> jobBegins() {
             publish.accept(tested);
-            return lastPass.flatMap(LastPass::report);      // the other command may have passed meanwhile
+            return knownResult();                   // the other command may have passed meanwhile
         }
 
         @Override
@@ -194,6 +204,11 @@ final class SaveJudge {
         @Override
         public void earlierLabsBegin(LabReport soFar) {
             save(soFar);
+        }
+
+        @Override
+        public void isStillGreen(String earlierLab) {
+            store(tested, () -> update.earlierLabPassed(earlierLab));
         }
 
         @Override

@@ -3,7 +3,8 @@ package brokerfromscratch.lab.learner;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
-import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Requirements;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -17,14 +18,13 @@ import brokerfromscratch.lab.screen.Line;
 import brokerfromscratch.lab.screen.Page;
 import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.screen.Standing;
-import brokerfromscratch.lab.screen.WatchScreen;
+import brokerfromscratch.lab.screen.StepScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -33,7 +33,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The view for the large broker's labs and the small broker's other paces. It celebrates what has turned green since the last
@@ -43,7 +42,8 @@ final class StepView implements WatchView {
     private final LearnerContext context;
     private final CourseLab lab;
     private final Path holdingFile;         // so that a new start does not celebrate old wins
-    private Standing standing;
+    private LabReport report;
+    private Standing standing;              // after the last report whose code compiled
     private List<String> differences = List.of();
     private QuickResult quick = QuickResult.NONE;
 
@@ -55,7 +55,8 @@ final class StepView implements WatchView {
         var holding = new HashSet<>(Files.exists(holdingFile) ? Files.readAllLines(holdingFile) : Set.<String>of());
         job.lab().steps().stream().map(LabFile.Step::number).filter(context.progress().lab(lab.lab())::isGreen)
             .forEach(step -> holding.add(Standing.green(step)));
-        this.standing = new Standing(new LabReport(job.lab(), job.judge(), null, List.of(), 0), lab.home(), holding);
+        this.report = new LabReport(job.lab(), job.judge(), null, List.of(), 0);
+        this.standing = new Standing(report, new Requirements(lab.home()), holding);
     }
 
     // ---- results ----
@@ -65,10 +66,7 @@ final class StepView implements WatchView {
     public Optional<Page> advance(Findings before, Findings found, Optional<Page> open) {
         var isTaskSolved = quick.needsWork() && found.quick().hasRun() && !found.quick().needsWork();
         quick = found.quick();
-        if (found.stage() == Stage.NOT_JUDGED) {
-            return quick.needsWork() ? open : Optional.of(WatchPages.notJudged(found.remarks()));
-        }
-        if (!hasReport(found) || partOf(found) == partOf(before)) {
+        if (!hasReport(found) || found.part() == before.part()) {
             return isTaskSolved ? Optional.empty() : open;
         }
         var wasDone = standing.isDone();
@@ -77,31 +75,23 @@ final class StepView implements WatchView {
             return open;
         }
         var hasFinished = standing.isDone() && !wasDone;
-        return standing.isWin() || hasFinished ? Optional.empty() : open.filter(page -> !WatchPages.isReport(page));
+        return standing.isWin() || hasFinished ? Optional.empty() : open.filter(page -> page.kind() != Page.Kind.REPORT);
     }
 
     private void remember(Findings found, Set<String> heldBefore) {
-        standing = new Standing(found.checks().orElseThrow().report(), lab.home(), heldBefore);
+        report = found.checks().orElseThrow().report();
+        standing = new Standing(report.problem() == null ? report : standing.report(), standing.page(), heldBefore);
         differences = found.remarks();
         try {
             Files.write(holdingFile, standing.holding());
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            // without this file, the next start only celebrates again
         }
-    }
-
-    @Override
-    public void dismissWins() {
-        standing = standing.withoutWins();
-    }
-
-    private static Checks.Part partOf(Findings found) {
-        return found.checks().map(Checks::part).orElse(Checks.Part.STEPS);
     }
 
     /** The steps' results are shown as soon as the moment begins, because that takes a while. */
     private static boolean hasReport(Findings found) {
-        return partOf(found) != Checks.Part.STEPS;
+        return found.part() != Checks.Part.STEPS;
     }
 
     /** A failing quick test stays even if the step is green, because a client can't see every fault. */
@@ -113,32 +103,48 @@ final class StepView implements WatchView {
 
     @Override
     public List<Line> lines(Findings found, String status, Window window) {
-        if (!showsQuickTests(found)) {
-            return WatchScreen.lines(standing, differences, standing.isDone() ? afterLab() : "", status, window);
+        var screen = new StepScreen(standing, window, offersMoment(found));
+        return screen.framed(body(screen, found), status);
+    }
+
+    private List<Line> body(StepScreen screen, Findings found) {
+        if (found.stage() == Stage.NOT_JUDGED && !quick.needsWork()) {
+            return screen.withoutVerdict(found.remarks());
         }
-        var offers = notCounting() + (hasReport(found) && standing.isDone() ? afterLab() : offerOfReasoning());
-        return WatchScreen.ofQuickTests(standing, quick.report(), offers.strip(), status, window);
+        if (showsQuickTests(found)) {
+            return screen.ofQuickTests(quick.report(), offers(hasReport(found) && standing.isDone()));
+        }
+        return report.problem() != null ? screen.ofProblem(report.problem(), differences)
+            : screen.ofChecks(differences, standing.isDone() ? offers(true) : List.of(), isFinished());
     }
 
-    private String notCounting() {
-        return quick.failing().stream().filter(Passed.of(context)::isSettled).map(Verdict::titleOf)
-            .map("A green step lets you go on, but %s doesn't count until its quick tests pass.\n"::formatted)
-            .collect(Collectors.joining());
-    }
-
-    private String offerOfReasoning() {
-        return solved().isEmpty() ? "" : "Press a for our answer and our reasoning.\n";
+    /** In a layer's moment, our code fills in the open steps. The small broker has only the learner's. */
+    @Override
+    public boolean offersMoment(Findings found) {
+        return report.isFromOutside() ? report.isCoreGreen() : !report.greenSteps().isEmpty();
     }
 
     private List<Piece> solved() {
         return quick.hasRun() ? TaskHelp.solvedIn(quick.report(), context.course().ownBroker().read()) : List.of();
     }
 
+    private List<String> offers(boolean isLabGreen) {
+        var offers = new ArrayList<>(quick.failing().stream().filter(task -> Passed.of(context).isSettled(task))
+            .map(Verdict::titleOf).map("A green step lets you go on, but %s doesn't count until its quick tests pass."::formatted)
+            .toList());
+        if (!solved().isEmpty()) {
+            offers.add("Press a for our answer and our reasoning.");
+        }
+        if (isLabGreen) {
+            offers.add(isFinished() ? afterLab() : TaskRoute.notDoneYet(lab.lab()));
+        }
+        return offers;
+    }
+
     private String afterLab() {
-        var next = TaskRoute.nextStep(context).labAfter(lab.lab())
+        return TaskRoute.nextStep(context).labAfter(lab.lab())
             .map(number -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(number).folder()))
             .orElseGet(() -> TaskRoute.nextStep(context).inOneLine());
-        return offerOfReasoning() + next + (isFinished() ? "" : "\n" + TaskRoute.notDoneYet(lab.lab()));
     }
 
     private boolean isFinished() {
@@ -150,9 +156,9 @@ final class StepView implements WatchView {
     @Override
     public String status(Findings found, LocalDateTime now) {
         if (found.stage() == Stage.NOT_JUDGED) {
-            return "The checks weren't judged. Save a file to try again.";
+            return Findings.NOT_JUDGED;
         }
-        return switch (partOf(found)) {
+        return switch (found.part()) {
             case STEPS -> duringSteps(found);
             case MOMENT -> "The moment is running ...";
             case EARLIER_LABS -> found.checks().flatMap(Checks::lastGreenLab)
@@ -173,8 +179,8 @@ final class StepView implements WatchView {
     private String verdict() {
         if (quick.needsWork()) {
             return quick.inWords();
-        } else if (standing.report().problem() != null) {
-            return "no check could run";
+        } else if (report.problem() != null) {
+            return report.problem().kind() == Problem.Kind.DOES_NOT_COMPILE ? "your code doesn't compile" : "no check could run";
         } else if (standing.isDone()) {
             return isFinished() ? "the lab is done" : "all is green";
         }
@@ -183,10 +189,20 @@ final class StepView implements WatchView {
 
     @Override
     public Optional<String> refusal(int key, Findings found, LocalDateTime now) {
-        if (key == 'h') {
-            return Optional.of(showsQuickTests(found) && !quick.needsWork() ? "No task is open or failing."
+        return switch (key) {
+            case 'n' -> refusalToGoOn();
+            case 'h' -> Optional.of(showsQuickTests(found) && !quick.needsWork() ? "No task is open or failing."
                 : "There's no hint for this one. Press c to see if the chapter helps.").filter(any -> hints().isEmpty());
-        }
+            case 'a' -> Optional.of("No worked answer to show now. For our code: " + LearnerContext.type("solution", lab.lab()))
+                .filter(any -> answers().isEmpty());
+            case 'f' -> Optional.of("This step folds nothing away. Press s to read it.");
+            case 'm' -> Optional.of(report.isFromOutside() ? "The moment comes once all steps are green."
+                : "The moment comes once a step is green.").filter(any -> !offersMoment(found));
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> refusalToGoOn() {
         if (!isFinished()) {
             return Optional.of("This lab isn't done yet. To start another: " + LearnerContext.type("start", "NN"));
         }
@@ -200,12 +216,16 @@ final class StepView implements WatchView {
     public Optional<Page> pageFor(int key, Findings found, Optional<Page> open, Window window) {
         return switch (key) {
             case 'h' -> hints().map(hints -> WatchPages.nextHint(hints, open));
-            case 'a' -> WatchPages.reasoning(solved(), context.course());
-            case 's', 'c' -> Optional.of(chapter(key == 's'));
-            case 'f' -> standing.step().flatMap(step -> WatchPages.folds(lab, step.number()));
+            case 'a' -> answers();
+            case 's', 't', 'c' -> Optional.of(chapter(key != 'c'));
+            case 'f' -> standing.step().flatMap(step -> WatchPages.folds(lab, List.of(step.number())));
             case 'r' -> Optional.of(report(found, window));
             default -> Optional.empty();
         };
+    }
+
+    private Optional<Page> answers() {
+        return WatchPages.reasoning(solved(), context.course()).or(() -> WatchPages.folds(lab, standing.report().greenSteps()));
     }
 
     private Optional<Hints> hints() {
@@ -216,14 +236,16 @@ final class StepView implements WatchView {
         var step = standing.step().filter(open -> atStep || !standing.isDone()).map(LabFile.Step::number).orElse(0);
         var holding = standing.holding();
         var chapter = Chapter.withoutRules(lab, each -> holding.contains(Standing.green(each)));
-        var must = step == 0 ? "" : standing.next().map(CheckResult::broken).orElse("");
+        var must = step == 0 ? "" : standing.report().next().map(CheckResult::broken).orElse("");
         return WatchPages.chapter(lab, chapter, step, must, atStep);
     }
 
     private Page report(Findings found, Window window) {
         var lines = new ArrayList<>(quick.hasRun() ? quick.report().lines() : List.<String>of());
-        if (!quick.hasRun() || hasReport(found)) {
-            lines.addAll(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
+        if (found.stage() == Stage.NOT_JUDGED) {
+            lines.addAll(found.remarks());
+        } else if (!quick.hasRun() || hasReport(found)) {
+            lines.addAll(WatchPages.linesOf(report, lab.home(), window));
             lines.addAll(differences);
         }
         return WatchPages.report(lines, LearnerContext.type("check", lab.lab()));

@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 record TaskView(LearnerContext context, Path home) implements WatchView {
     @Override
     public List<Line> lines(Findings found, String status, Window window) {
-        return new TaskScreen(found, home, window).lines(status);
+        return new TaskScreen(found, window).lines(status);
     }
 
     @Override
@@ -39,10 +39,19 @@ record TaskView(LearnerContext context, Path home) implements WatchView {
 
     @Override
     public Optional<String> refusal(int key, Findings found, LocalDateTime now) {
-        if (key == 'n') {
-            return new TaskStatus(found).refusal(now);
-        }
-        return hints(found).isPresent() ? Optional.empty() : Optional.of("No task needs a hint. " + status(found, now));
+        return switch (key) {
+            case 'n' -> new TaskStatus(found).refusal(now);
+            case 'h' -> Optional.of("No task needs a hint. " + status(found, now)).filter(any -> hints(found).isEmpty());
+            case 'a' -> Optional.of("Our answer comes once yours has passed. For a hint, press h.")
+                .filter(any -> found.outlook().solved().isEmpty());
+            case 'm' -> Optional.of("The moment comes once the lab's last step has passed.").filter(any -> !offersMoment(found));
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public boolean offersMoment(Findings found) {
+        return new TaskStatus(found).offersMoment();
     }
 
     @Override
@@ -52,7 +61,7 @@ record TaskView(LearnerContext context, Path home) implements WatchView {
             return Optional.empty();
         }
         var hasNewVerdict = !found.quick().equals(before.quick()) || found.stage() == Stage.CHECKED;
-        return hasNewVerdict ? open.filter(page -> !WatchPages.isReport(page)) : open;
+        return hasNewVerdict ? open.filter(page -> page.kind() != Page.Kind.REPORT) : open;
     }
 
     private static long newlyPassed(Findings found) {
@@ -65,7 +74,7 @@ record TaskView(LearnerContext context, Path home) implements WatchView {
         var status = new TaskStatus(found);
         return switch (key) {
             case 't' -> Optional.of(WatchPages.tasks(
-                Stream.concat(status.subject().stream(), found.assignment().tasks().stream()).distinct().toList()));
+                Stream.concat(status.shown().stream(), found.assignment().tasks().stream()).distinct().toList()));
             case 'h' -> hints(found).map(hints -> WatchPages.nextHint(hints, open));
             case 'a' -> WatchPages.reasoning(found.outlook().solved(), context.course());
             case 's', 'c' -> Optional.of(chapter(status, key == 's'));
@@ -84,17 +93,23 @@ record TaskView(LearnerContext context, Path home) implements WatchView {
 
     private Page chapter(TaskStatus status, boolean atStep) {
         var stop = status.inHeading().map(task -> Stop.of(task.piece())).orElse(status.found().assignment().stop());
-        var step = status.showsBanner() && !atStep ? 0 : stop.step();
+        var toRead = status.showsBanner() ? 0 : firstUnread(stop);
         var lab = context.course().ownBrokerLab(stop.lab());
-        return WatchPages.chapter(lab, Chapter.of(lab), step, "", atStep);
+        return WatchPages.chapter(lab, Chapter.of(lab), atStep ? stop.step() : toRead, "", atStep);
+    }
+
+    /** As in the advice of {@code lab start}, the reading includes the steps without a task that were passed over. */
+    private int firstUnread(Stop stop) {
+        return 1 + context.course().ownBroker().pieces().tasks().stream().filter(task -> task.lab() == stop.lab())
+            .mapToInt(Piece::step).filter(step -> step < stop.step()).max().orElse(0);
     }
 
     private Page report(Findings found, Window window) {
         var lines = new ArrayList<>(found.quick().hasRun() ? found.quick().report().lines() : List.<String>of());
-        found.checked().ifPresent(all -> lines.addAll(ReportText.inWidth(all.report(), home, window.symbols(), window.width())));
+        found.checked().ifPresent(all -> lines.addAll(WatchPages.linesOf(all.report(), home, window)));
         lines.addAll(found.remarks());
         lines.add("");
-        lines.addAll(found.save().news());
+        found.save().news().forEach(said -> lines.add(said.text()));
         return WatchPages.report(lines, LearnerContext.type(found.checked().isPresent() ? "check" : "check " + RulesRun.OPTION));
     }
 }

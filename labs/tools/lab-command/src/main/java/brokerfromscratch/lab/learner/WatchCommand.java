@@ -1,31 +1,22 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.OutsideRun;
-import brokerfromscratch.lab.check.ReportText;
-import brokerfromscratch.lab.check.ResultsFile;
-import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
-import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.FullScreen;
-import brokerfromscratch.lab.screen.QuickResult;
+import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.ProjectCheck;
-import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,8 +25,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "watch", description = {
     "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
-    "One screen shows your task or the next requirement. Keys open a hint, the step, the chapter, the report or the moment.",
-    "A folded rule appears once your code meets or breaks it, or when you press f.",
+    "One screen shows your task, with the verdict below it. Keys open a hint, the step, the chapter, the report or the moment.",
+    "A step's folded rules appear once it has passed, or when you press f.",
     "In labs 31 to 38, your step's quick tests run first. Task by task, it leaves out the earlier labs, and t shows the whole",
     "task. Its screen then checks over the network only after the quick tests pass, and doesn't repeat what has just passed.",
     "Once a task has passed, the key a shows our answer and our reasoning, and n gets the next task.",
@@ -44,6 +35,7 @@ import picocli.CommandLine.Parameters;
     "Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
     private static final long POLL_MS = 100;
+    private static final Window NO_WINDOW = new Window(0, 0, false);
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")
@@ -52,13 +44,15 @@ public final class WatchCommand implements Callable<Integer> {
     @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP + " The files it names are being watched.")
     private String command;
 
+    private record Drawn(Window window, int second) {}
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         var context = LearnerContext.ofThisCommand();
         Optional.ofNullable(typed).or(context.progress()::current).filter(any -> command == null)
             .flatMap(name -> ProjectCheck.before(context.lab(name), context)).ifPresent(Mishap::refuse);
         var route = typed == null ? TaskRoute.current(context) : TaskRoute.through(context.lab(typed), context);
-        var opening = command == null && route.isPresent() ? open(route.get(), context) : List.<String>of();
+        var opening = command == null && route.isPresent() ? open(route.get(), context) : List.<Terminal.Said>of();
         var project = new WatchedProject(context, context.lab(typed), command);
         var next = watch(project, false, opening);
         while (next.isPresent()) {
@@ -76,7 +70,7 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     /** Starts the lab that the key n has led to. Task by task, it returns what that has printed. */
-    private List<String> begin(CourseLab lab, LearnerContext context) throws IOException {
+    private List<Terminal.Said> begin(CourseLab lab, LearnerContext context) throws IOException {
         var route = TaskRoute.through(lab, context).filter(any -> command == null);
         if (route.isPresent()) {
             return goOn(route.get(), context);
@@ -89,7 +83,7 @@ public final class WatchCommand implements Callable<Integer> {
      * Jumps to the lab that the learner has named, if any. At a terminal, a begun project otherwise stays at its step, because
      * the next stub could stop the broker in this step's example. Returns what it has printed.
      */
-    List<String> open(TaskRoute route, LearnerContext context) throws IOException {
+    List<Terminal.Said> open(TaskRoute route, LearnerContext context) throws IOException {
         var skipped = typed == null ? List.<Piece>of() : route.skippedOnWayTo((OwnBrokerLab) context.lab(typed));
         if (!skipped.isEmpty() && context.terminal().isInteractive() && !String.valueOf(context.terminal().ask(
                 "Jump to lab %s, with our answers to %d tasks? [y/N]".formatted(typed, skipped.size()))).matches("(?i)y(es)?")) {
@@ -109,7 +103,7 @@ public final class WatchCommand implements Callable<Integer> {
     }
 
     /** Does what {@code lab start} does, if the learner is ready for the next task. Returns what that has printed. */
-    private List<String> goOn(TaskRoute route, LearnerContext context) throws IOException {
+    private List<Terminal.Said> goOn(TaskRoute route, LearnerContext context) throws IOException {
         if (!route.canGoOn()) {
             return List.of();
         }
@@ -117,120 +111,63 @@ public final class WatchCommand implements Callable<Integer> {
         return printedBy(quiet -> quiet.goOn(false), context);
     }
 
-    private static List<String> printedBy(WatchedProject.Start start, LearnerContext context) throws IOException {
+    private static List<Terminal.Said> printedBy(WatchedProject.Start start, LearnerContext context) throws IOException {
         var lines = WatchedProject.quietly(start, context);
-        lines.forEach(line -> context.terminal().say("%s", line));
+        lines.forEach(line -> context.terminal().say("%s", line.text()));
         return lines;
     }
 
-    /** Returns the lab to watch next, if there is one. Task by task, one screen serves all eight labs. */
-    private Optional<CourseLab> watch(WatchedProject project, boolean isNew, List<String> opening)
+    /** Returns the lab to watch next, if there is one. Task by task, one session serves all eight labs. */
+    private Optional<CourseLab> watch(WatchedProject project, boolean isNew, List<Terminal.Said> opening)
             throws IOException, InterruptedException {
         var context = project.context();
         var terminal = context.terminal();
-        try (var engine = CheckEngine.open(context.repository()); var quickTests = new QuickTests(command, context)) {
+        project.job(project.lab());                 // it may download or fail, and the screen would hide that
+        try (var engine = CheckEngine.open(context.repository()); var quickTests = new QuickTests(command, context);
+                var screen = terminal.isInteractive() ? FullScreen.open(terminal.encoding()).orElse(null) : null) {
             Runtime.getRuntime().addShutdownHook(new Thread(engine::abandon, "ending"));
             Runtime.getRuntime().addShutdownHook(new Thread(quickTests::close, "ending"));
             engine.keepSpare();
-            var workers = new WatchWorkers(quickTests, engine, !project.isTaskByTask());
-            // The session comes before the screen, because it may download or fail.
-            try (var session = new WatchSession(project, workers);
-                    var screen = terminal.isInteractive() ? FullScreen.open(terminal.encoding()).orElse(null) : null) {
-                if (screen == null) {
-                    return print(project.lab(), quickTests, project, engine, context);
-                }
+            var pipe = screen == null ? Optional.of(new WatchPipe(project)) : Optional.<WatchPipe>empty();
+            var workers = new WatchWorkers(quickTests, engine, pipe.isPresent() || !project.isTaskByTask());
+            try (var session = new WatchSession(project, workers, pipe)) {
                 session.judgeFiles(opening);
-                if (isNew && !project.isTaskByTask()) {
-                    session.turn('c', screen.window());
-                }
-                return draw(session, workers, screen);
+                return loop(session, workers, screen, isNew && !project.isTaskByTask() ? 'c' : FullScreen.NONE);
             } finally {
+                Optional.ofNullable(screen).ifPresent(FullScreen::close);       // the workers may need a moment
                 workers.finish();
             }
         }
     }
 
-    /** Draws after each event, and once a second for the clock in the status line. */
-    private static Optional<CourseLab> draw(WatchSession session, WatchWorkers workers, FullScreen screen) throws IOException {
-        while (session.ending().isEmpty()) {
-            var window = screen.window();
-            var drawnAt = LocalDateTime.now();
-            screen.show(session.state().lines(window, drawnAt));
-            var isCurrent = true;
-            while (isCurrent && !session.turn(screen.key(POLL_MS), window)) {
-                workers.rethrowFailure();
-                var hasTicked = session.state().latest().isRunning() && LocalDateTime.now().getSecond() != drawnAt.getSecond();
-                isCurrent = !hasTicked && window.equals(screen.window());
+    /** A screen is drawn after each event, and once a second for the clock in its status line. A pipe prints during a turn. */
+    private static Optional<CourseLab> loop(WatchSession session, WatchWorkers workers, FullScreen screenOrNull, int firstKey)
+            throws IOException, InterruptedException {
+        var key = firstKey;
+        Drawn drawn = null;
+        while (true) {
+            var window = screenOrNull == null ? NO_WINDOW : screenOrNull.window();
+            var hasChanged = session.turn(key, window);
+            workers.rethrowFailure();
+            if (session.ending().isPresent()) {
+                return session.ending().get().nextLab();
             }
-        }
-        return session.ending().get().nextLab();
-    }
-
-    /** Prints each report. It returns only if Git or {@code lab start} has taken the project on to another lab. */
-    private Optional<CourseLab> print(CourseLab lab, QuickTests quickTests, WatchedProject project, CheckEngine engine,
-            LearnerContext context) throws InterruptedException {
-        var terminal = context.terminal();
-        var route = TaskRoute.through(lab, context).filter(each -> command == null && each.stepIn(lab.lab()).isPresent());
-        var live = new LiveProgress(context, lab, true) {
-            @Override
-            public boolean wantsChecks() {
-                var mishap = project.look();
-                mishap.ifPresent(found -> terminal.say("%n%s  Nothing was tested%n%s", now(), found.text()));
-                if (mishap.isPresent() || project.hasChangedLab()) {
-                    return false;
-                }
-                var report = Optional.of(quickTests.run(lab)).filter(QuickResult::hasRun).map(QuickResult::report)
-                    .filter(RulesReport::compiles);             // the checks print a compile error
-                report.ifPresent(quick -> {
-                    terminal.say("%n%s  The quick tests", now());
-                    quick.lines().forEach(line -> terminal.say("%s", line));
-                    TaskHelp.whereToReadOn(TaskHelp.solvedIn(quick, context.course().ownBroker().read())).forEach(terminal::say);
-                    route.filter(each -> each.canGoOn() || quick.exitCode() == 0)
-                        .flatMap(each -> each.canGoOn() ? each.advice() : each.example().inWords()).ifPresent(terminal::say);
-                });
-                return report.filter(quickTests::saysAll).isEmpty();
+            var now = LocalDateTime.now();
+            var due = new Drawn(window, session.state().latest().isRunning() ? now.getSecond() : 0);
+            if (screenOrNull != null && (hasChanged || !due.equals(drawn))) {
+                screenOrNull.show(session.state().lines(window, now));
+                drawn = due;
             }
-        };
-        var watch = new Watch(engine, () -> project.job(lab), live, result -> show(result, lab, live, terminal));
-        terminal.say("Checking %s whenever you save. In a second terminal: %s. Ctrl-C stops this.", lab.folder(),
-            route.isPresent() ? LearnerContext.type("hint") : LearnerContext.type("hint", lab.lab()));
-        while (!project.hasChangedLab()) {
-            next(watch, terminal);
-        }
-        context.progress().started(project.lab().lab());
-        terminal.say("%nYour project is now at step %s.", context.course().ownBroker().read().position().step());
-        return Optional.of(project.lab());
-    }
-
-    private static void next(Watch watch, Terminal terminal) throws InterruptedException {
-        try {
-            watch.next();
-        } catch (NotJudged e) {
-            terminal.say("%n%s  %s", now(), e.getMessage());
+            key = nextKey(screenOrNull);
         }
     }
 
-    private void show(Watch.Result result, CourseLab lab, LiveProgress live, Terminal terminal) {
-        var report = result.report();
-        if (result.isComplete()) {
-            ResultsFile.write(report, lab.home().resolve("target/lab"));
-        } else {
-            terminal.say("");
-            ReportText.beforeMoment(report, lab.home(), terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
-            terminal.say("%s  All core steps are green, %s after the change. Running the moment ...", now(), seconds(result));
-            return;
+    /** Waits until it's time to look at the files again. Polling works on each system, and file events don't. */
+    private static int nextKey(FullScreen screenOrNull) throws IOException, InterruptedException {
+        if (screenOrNull != null) {
+            return screenOrNull.key(POLL_MS);
         }
-        terminal.say("");
-        terminal.say("%s  %s after the change", now(), seconds(result));
-        live.sayReport(report, lab.sourceRoot(), false, false);
-        live.conclude(report, report.isAllGreen());
-    }
-
-    private static String now() {
-        return LocalTime.now().format(DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT));
-    }
-
-    private static String seconds(Watch.Result result) {
-        return String.format(Locale.ROOT, "%.2f s", result.seconds());
+        Thread.sleep(POLL_MS);
+        return FullScreen.NONE;
     }
 }

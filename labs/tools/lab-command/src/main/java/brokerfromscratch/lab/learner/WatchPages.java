@@ -1,5 +1,7 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
@@ -10,43 +12,29 @@ import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.Assignment;
 import brokerfromscratch.lab.screen.Page;
+import brokerfromscratch.lab.screen.Page.Kind;
+import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.TaskHelp;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Makes the pages that cover the main screen of {@code lab watch}. */
 final class WatchPages {
-    private static final String REPORT = "The report";
-    private static final String NOT_JUDGED = "Nothing was judged";
-    private static final String NOT_MOVED = "The next step couldn't be added";
-
     private WatchPages() {}
 
-    /** Returns true for a page that the next save makes obsolete. */
-    static boolean showsResults(Page page) {
-        return isReport(page) || page.title().equals(NOT_JUDGED) || page.title().equals(NOT_MOVED);
-    }
-
-    static boolean isReport(Page page) {
-        return page.title().startsWith(REPORT);
-    }
-
     static Page report(List<String> lines, String command) {
-        return new Page(REPORT + ". To copy from it: " + command, lines, 0);
-    }
-
-    static Page notJudged(List<String> why) {
-        return new Page(NOT_JUDGED, why, 0);
+        return new Page(Kind.REPORT, "The report. To copy from it: " + command, lines, 0);
     }
 
     static Page notMoved(String why) {
-        return new Page(NOT_MOVED, List.of("lab: " + why), 0);
+        return new Page(Kind.NOT_MOVED, "The next step couldn't be added", List.of("lab: " + why), 0);
     }
 
     static Page moment(CourseLab lab, List<String> printed) {
-        return new Page("The moment. To copy from it: " + LearnerContext.type("moment", lab.lab()),
+        return new Page(Kind.MOMENT, "The moment. To copy from it: " + LearnerContext.type("moment", lab.lab()),
             printed.isEmpty() ? List.of("Starting ...") : printed, printed.size());
     }
 
@@ -58,7 +46,7 @@ final class WatchPages {
             text.addAll(task.text().whole());
             text.add("");
         }
-        return new Page("Your turn", tasks.isEmpty() ? List.of("This step has no task.") : text, 0);
+        return new Page(Kind.READING, "Your turn", tasks.isEmpty() ? List.of("This step has no task.") : text, 0);
     }
 
     /** Shows the next hint below those that were shown before. A task's answer comes only while its announcement is open. */
@@ -74,7 +62,7 @@ final class WatchPages {
             text.add("");
         }
         text.addAll(hints.whatIsLeft("press h"));
-        return new Page(hints.title(), text, newest);
+        return new Page(Kind.HINTS, hints.title(), text, newest);
     }
 
     /** Returns the text for a window of any width: each paragraph is one line, unless it was arranged by hand. */
@@ -92,13 +80,27 @@ final class WatchPages {
             text.addAll(TaskText.of(task, course).reasoning());
             text.add("");
         }
-        return solved.isEmpty() ? Optional.empty() : Optional.of(new Page("Our answer, and why", text, 0));
+        return solved.isEmpty() ? Optional.empty() : Optional.of(new Page(Kind.READING, "Our answer, and why", text, 0));
     }
 
-    /** It is empty unless the step has folded rules. */
-    static Optional<Page> folds(CourseLab lab, int step) {
-        return Optional.of(Chapter.foldsOf(lab, step)).filter(lines -> !lines.isEmpty())
-            .map(lines -> new Page("Step %d, unfolded".formatted(step), lines, 0));
+    /** Shows the worked answers and the rules of these steps, and opens at the last one. It is empty if none has any. */
+    static Optional<Page> folds(CourseLab lab, List<Integer> steps) {
+        var text = new ArrayList<String>();
+        var last = 0;
+        for (var step : steps) {
+            var folds = Chapter.foldsOf(lab, step);
+            if (!folds.isEmpty()) {
+                last = text.size();
+                text.add("Step %d: %s\n".formatted(step, lab.file().step(step).title()));
+                text.addAll(folds);
+            }
+        }
+        return text.isEmpty() ? Optional.empty() : Optional.of(new Page(Kind.READING, "Unfolded", text, last));
+    }
+
+    static List<String> linesOf(LabReport report, Path home, Window window) {
+        var style = new ReportText.Style(window.width() - 1, window.symbols(), false);
+        return new ReportText(report, home, style).lines(false, false);
     }
 
     /**
@@ -109,7 +111,7 @@ final class WatchPages {
      */
     static Page chapter(CourseLab lab, Chapter chapter, int step, String must, boolean atStep) {
         var section = chapter.sectionOf(step, must);
-        return new Page("The chapter. With pictures: " + LearnerContext.type("book", lab.lab()), chapter.lines(),
+        return new Page(Kind.READING, "The chapter. With pictures: " + LearnerContext.type("book", lab.lab()), chapter.lines(),
             atStep ? section : chapter.readingFor(section));
     }
 }

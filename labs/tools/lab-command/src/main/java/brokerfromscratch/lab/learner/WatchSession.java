@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.Snapshot;
 import brokerfromscratch.lab.course.CourseLab;
@@ -17,14 +18,15 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Connects the screen of {@code lab watch} to the files, the keys and the {@link SaveJudge}. One thread calls {@link #turn} and
- * then draws. It does no slow work itself, and the other threads only add events to its queue.
+ * Connects the state of {@code lab watch} to the files, the keys, the {@link SaveJudge} and the pipe. One thread calls
+ * {@link #turn}. It does no slow work itself, and the other threads only add events to its queue.
  */
 final class WatchSession implements AutoCloseable {
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
     private final MomentProcess moment = new MomentProcess();
     private final WatchedProject project;
     private final SaveJudge.Tools tools;
+    private final Optional<WatchPipe> pipe;         // empty if a screen draws the state
     private final CheckJob watched;                 // for its folders
     private final WatchState state;
     private final SaveJudge judge;
@@ -34,14 +36,15 @@ final class WatchSession implements AutoCloseable {
     /** @param nextLab the lab that gets a new screen, or empty to end the command */
     record Ending(Optional<CourseLab> nextLab) {}
 
-    WatchSession(WatchedProject project, SaveJudge.Tools tools) throws IOException {
+    WatchSession(WatchedProject project, SaveJudge.Tools tools, Optional<WatchPipe> pipe) throws IOException {
         this.project = project;
         this.tools = tools;
+        this.pipe = pipe;
         var lab = project.lab();
         watched = project.job(lab);
         state = project.isTaskByTask() ? new WatchState(new TaskView(project.context(), lab.home()), project.assignment())
             : new WatchState(new StepView(project.context(), lab, watched), null);
-        judge = new SaveJudge(project, tools, found -> events.add(() -> state.found(found)));
+        judge = new SaveJudge(project, tools, pipe.isPresent(), found -> events.add(() -> takeIn(found)));
     }
 
     WatchState state() {
@@ -53,19 +56,19 @@ final class WatchSession implements AutoCloseable {
     }
 
     /**
-     * Takes in results, and then looks at the files, so that no result is drawn after its sources have changed. The key comes
+     * Looks at the files before it takes in results, so that no result is shown after its sources have changed. The key comes
      * last, so it acts on the latest save. Returns true if anything has happened.
      */
     boolean turn(int key, Window window) throws IOException {
-        var hasEvents = false;
-        while (!events.isEmpty()) {
-            events.remove().run();
-            hasEvents = true;
-        }
         var isSaved = state.latest().stage() != Stage.MOVING && !Snapshot.of(watched).equals(seen);
         var needsVerdict = key == 'n' && project.isTaskByTask() && state.latest().stage() == Stage.NOT_JUDGED;
         if (isSaved || needsVerdict) {
             judgeFiles(List.of());
+        }
+        var hasEvents = false;
+        while (!events.isEmpty()) {
+            events.remove().run();
+            hasEvents = true;
         }
         if (key != FullScreen.NONE) {
             perform(state.press(key, window), window);
@@ -73,9 +76,17 @@ final class WatchSession implements AutoCloseable {
         return hasEvents || isSaved || key != FullScreen.NONE;
     }
 
+    private void takeIn(Findings found) {
+        pipe.filter(any -> state.isLatest(found.save())).ifPresent(each -> each.found(state.latest(), found));
+        state.found(found);
+    }
+
     /** @param news what {@code lab start} has printed, if it has just written them */
-    void judgeFiles(List<String> news) {
+    void judgeFiles(List<Terminal.Said> news) {
+        var before = seen;
         seen = Snapshot.of(watched);
+        pipe.ifPresent(each -> each.saved(before == null ? System.currentTimeMillis() : seen.changedSince(before)));
+        moment.close();                             // it runs the code of the save before
         state.saved(news);
         if (project.hasChangedPace()) {
             ending = new Ending(Optional.of(project.lab()));

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.screen.Assignment;
 import brokerfromscratch.lab.screen.Findings;
 import brokerfromscratch.lab.screen.Findings.Stage;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of the screen of {@code lab watch}. One thread calls all methods, and three rules hold:
+ * The state of {@code lab watch}. One thread calls all methods, and three rules hold:
  *
  * <ol>
  * <li>A save replaces all findings with empty ones.
@@ -25,12 +26,13 @@ final class WatchState {
     enum Effect { NONE, GO_ON, PLAY_MOMENT, QUIT }
 
     /** What the last key has asked for and not got. It lasts until the next key or save. */
-    private enum Request { NONE, NEXT_ASKED, NEXT_REFUSED, HINT_REFUSED }
+    private enum Request { NONE, NEXT_ASKED, REFUSED }
 
     private final WatchView view;
     private Findings latest;
     private Optional<Page> page = Optional.empty();         // covers the main screen
     private Request request = Request.NONE;
+    private int refusedKey;
 
     WatchState(WatchView view, Assignment assignmentOrNull) {
         this.view = view;
@@ -55,17 +57,16 @@ final class WatchState {
         return switch (request) {
             case NONE -> usual;
             case NEXT_ASKED -> latest.stage() == Stage.TESTING ? "Going on if your code passes ..." : "One moment ...";
-            case NEXT_REFUSED -> view.refusal('n', latest, now).orElse(usual);
-            case HINT_REFUSED -> view.refusal('h', latest, now).orElse(usual);
+            case REFUSED -> view.refusal(refusedKey, latest, now).orElse(usual);
         };
     }
 
     // ---- saves and results ----
 
     /** @param news what {@code lab start} has printed, if it wrote the files */
-    void saved(List<String> news) {
-        latest = Findings.of(new Findings.Save(latest.save().number() + 1, news), latest.assignment());
-        page = page.filter(open -> !WatchPages.showsResults(open));
+    void saved(List<Terminal.Said> news) {
+        latest = latest.ofNextSave(news);
+        page = page.filter(Page::outlastsSave);
         request = Request.NONE;
     }
 
@@ -83,7 +84,13 @@ final class WatchState {
     }
 
     void moveRefused() {
-        request = Request.NEXT_REFUSED;
+        refuse('n');
+    }
+
+    private Effect refuse(int key) {
+        request = Request.REFUSED;
+        refusedKey = key;
+        return Effect.NONE;
     }
 
     // ---- keys ----
@@ -95,15 +102,12 @@ final class WatchState {
             case 'q' -> page.isEmpty() ? Effect.QUIT : back();
             case '\r', '\n', FullScreen.ESCAPE -> back();
             case 'n' -> next();
-            case 'm' -> Effect.PLAY_MOMENT;
+            case 'm' -> view.offersMoment(latest) ? Effect.PLAY_MOMENT : refuse(key);
             default -> read(key, window);
         };
     }
 
     private Effect back() {
-        if (page.isEmpty()) {
-            view.dismissWins();
-        }
         page = Optional.empty();
         return Effect.NONE;
     }
@@ -119,19 +123,16 @@ final class WatchState {
 
     private Effect read(int key, Window window) {
         var opened = view.pageFor(key, latest, page, window);
-        if (key == 'h' && opened.isEmpty()) {
-            request = Request.HINT_REFUSED;
-        }
         page = opened.or(() -> page.map(open -> open.after(key, window)));
-        return Effect.NONE;
+        return opened.isPresent() ? Effect.NONE : refuse(key);
     }
 
     void show(Page opened) {
         page = Optional.of(opened);
     }
 
-    /** Replaces the open page if it has the same title. */
+    /** Replaces the open page if it is of the same kind. */
     void refresh(Page newer) {
-        page = page.map(open -> open.title().equals(newer.title()) ? newer : open);
+        page = page.map(open -> open.kind() == newer.kind() ? newer : open);
     }
 }

@@ -14,7 +14,7 @@ interface WatchView {
 
     String status(Findings found, LocalDateTime now);
 
-    /** Says why the key n or h has done nothing, for as long as that reason holds. */
+    /** Says why a key has done nothing, for as long as that reason holds. */
     Optional<String> refusal(int key, Findings found, LocalDateTime now);
 
     /** Returns the page that a key opens, if it opens one. */
@@ -23,6 +23,6 @@ interface WatchView {
     /** Receives more findings about the latest save. Returns the page that is open afterwards. */
     Optional<Page> advance(Findings before, Findings found, Optional<Page> open);
 
-    /** Handles Enter on the main screen. */
-    default void dismissWins() {}
+    /** Returns false while the moment could only fail. */
+    boolean offersMoment(Findings found);
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** The two threads behind the screen of {@code lab watch}. They are never interrupted, because n may be writing the sources. */
+/** The two threads behind {@code lab watch}. They are never interrupted, because n may be writing the sources. */
 final class WatchWorkers implements SaveJudge.Tools {
     private final ExecutorService tests = Executors.newSingleThreadExecutor(work -> new Thread(work, "quick tests"));
     private final ExecutorService checks = Executors.newSingleThreadExecutor(work -> new Thread(work, "checks"));

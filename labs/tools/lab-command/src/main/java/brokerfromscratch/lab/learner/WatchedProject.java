@@ -1,7 +1,5 @@
 package brokerfromscratch.lab.learner;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.course.CourseLab;
@@ -16,9 +14,8 @@ import brokerfromscratch.lab.tasks.Outlook;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskRoute;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +56,11 @@ final class WatchedProject {
         return context;
     }
 
+    /** Returns the route if the learner goes task by task, and their project is in this lab. */
+    Optional<TaskRoute> routeIn(CourseLab watched) {
+        return route.filter(each -> each.stepIn(watched.lab()).isPresent());
+    }
+
     boolean isTaskByTask() {
         return route.isPresent();
     }
@@ -94,7 +96,7 @@ final class WatchedProject {
         var tasks = QuickTests.Choice.in(now, context).all().stream()
             .map(task -> new Assignment.Item(task, context.course().ownBrokerLab(task.lab()).file(),
                 texts.computeIfAbsent(task.id(), any -> TaskText.of(task, context.course())), pending.contains(task)));
-        return new Assignment(now.file(), context.step(now.file(), null).number(), tasks.toList());
+        return new Assignment(now.file(), context.step(now.file(), null).number(), tasks.toList(), Optional.empty());
     }
 
     Outlook outlook(QuickResult quick) {
@@ -114,12 +116,11 @@ final class WatchedProject {
     }
 
     /** Runs a form of {@code lab start}, and returns its lines instead of printing them. */
-    static List<String> quietly(Start start, LearnerContext context) throws IOException {
-        var printed = new ByteArrayOutputStream();
-        var quiet = new LearnerContext(context.repository(), context.course(), context.progress(),
-            Terminal.into(new PrintStream(printed, true, UTF_8)));
+    static List<Terminal.Said> quietly(Start start, LearnerContext context) throws IOException {
+        var said = new ArrayList<Terminal.Said>();
+        var quiet = new LearnerContext(context.repository(), context.course(), context.progress(), Terminal.recording(said));
         start.runOn(TaskRoute.through(context.course().ownBrokerLabs().get(0), quiet).orElseThrow());
-        return printed.toString(UTF_8).lines().toList();
+        return said;
     }
 
     /** Takes over what a pull may have brought. Returns what the learner has to sort out before anything is tested. */
@@ -140,13 +141,5 @@ final class WatchedProject {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();     // the learner has left
         }
-    }
-
-    boolean hasChangedLab() {
-        return !labOfProject().equals(firstStop.map(Stop::lab)) && ProjectCheck.before(lab, context).isEmpty();
-    }
-
-    private Optional<Integer> labOfProject() {
-        return route.map(each -> each.here().lab());
     }
 }

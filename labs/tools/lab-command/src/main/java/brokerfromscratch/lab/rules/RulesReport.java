@@ -1,25 +1,30 @@
 package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.Verdict.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The result of a {@link RulesRun}.
  *
- * @param compileError empty if the project compiles
- * @param verdicts     the tests of printed code, if a whole lab was tested, and then the tasks
+ * @param problem  empty if the project compiles
+ * @param verdicts the tests of printed code, if a whole lab was tested, and then the tasks
  */
-public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
-    private static final String DOES_NOT_COMPILE = "Your code does not compile yet";
+public record RulesReport(Optional<Problem> problem, List<Verdict> verdicts) {
     private static final String INDENT = " ".repeat(10);
 
     public boolean compiles() {
-        return compileError.isEmpty();
+        return problem.isEmpty();
+    }
+
+    public List<String> compileError() {
+        return problem.map(Problem::lines).orElse(List.of());
     }
 
     public boolean has(Kind kind) {
@@ -43,7 +48,7 @@ public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
     /** Returns what {@code lab check --rules} prints. */
     public List<String> lines() {
         if (!compiles()) {
-            return Stream.concat(Stream.of(DOES_NOT_COMPILE), compileError.stream().map(line -> "  " + line)).toList();
+            return Stream.concat(Stream.of(problem.get().heading()), problem.get().details().stream()).toList();
         }
         var skipped = tests(Kind.CANNOT_RUN);
         if (exitCode() == NotJudged.EXIT_CODE) {
@@ -71,7 +76,7 @@ public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
     public String failures() {
         var failed = verdicts.stream().filter(verdict -> verdict.kind() == Kind.FAILED)
             .flatMap(verdict -> Stream.concat(Stream.of(verdict.inWords()), verdict.decisive().story().stream()));
-        return Stream.concat(compileError.stream(), failed).collect(Collectors.joining("\n"));
+        return Stream.concat(compileError().stream(), failed).collect(Collectors.joining("\n"));
     }
 
     /** A test of printed code that met a stub adds nothing if that task is listed as open. */

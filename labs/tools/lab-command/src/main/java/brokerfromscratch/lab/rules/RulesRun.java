@@ -2,6 +2,7 @@ package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabClassPath;
@@ -46,16 +47,23 @@ public final class RulesRun implements AutoCloseable {
      * @param job    a check of any of these labs, for its folders
      * @param pieces is called often, and first on another thread, so that reading them overlaps with the first compilation
      */
-    public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces) throws IOException {
+    public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces) {
         CompletableFuture.runAsync(pieces::get);
         var classPath = LabClassPath.of(repository);
-        var folder = Files.createDirectories(job.work().toAbsolutePath().resolve("rules"));
-        TemporaryFiles.deleteIn(folder);
         this.repository = repository;
         this.pieces = pieces;
         libraries = classPath.forOwnBroker();
-        work = Files.createTempDirectory(folder, "run");
+        work = newFolderIn(job.work().toAbsolutePath().resolve("rules"));
         process = new RulesProcess(repository, classPath, job.checks().resolve(PACKAGE.replace('.', '/')), work);
+    }
+
+    private static Path newFolderIn(Path parent) {
+        TemporaryFiles.deleteIn(parent);
+        try {
+            return Files.createTempDirectory(Files.createDirectories(parent), "run");
+        } catch (IOException e) {
+            throw NotJudged.byDisk(e);
+        }
     }
 
     /** Runs all tests of a lab: those of its printed code, and those of its tasks. */
@@ -114,7 +122,7 @@ public final class RulesRun implements AutoCloseable {
             }
             verdicts.add(new Verdict(task, Verdict.titleOf(task), tests));
         }
-        return new RulesReport(problem.map(Problem::lines).orElse(List.of()), verdicts);
+        return new RulesReport(problem, verdicts);
     }
 
     private Verdict.Test run(QuickTest test, Piece taskOrNull) throws IOException {

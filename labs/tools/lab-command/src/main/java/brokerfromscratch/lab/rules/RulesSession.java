@@ -79,7 +79,7 @@ final class RulesSession {
         var errors = compilation.compile(List.of(Path.of(request.sources())), Runner.paths(request.classPath()),
             Path.of(request.output()));
         return errors.isEmpty() ? new RunnerMessage.Ready() : new RunnerMessage.Stopped(
-            new Problem(Problem.Kind.DOES_NOT_COMPILE, CompileError.show(errors, Path.of(request.shownFrom()))));
+            CompileError.asProblem(Problem.Kind.DOES_NOT_COMPILE, errors, Path.of(request.shownFrom())));
     }
 
     private void load(List<Path> classPath) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** One failed check in a given number of lines. The longest of its parts is shortened first, and the likely cause last. */
 final class Failure {
-    private static final Line GAP = new Line(Tone.FAINT, "  ...");
+    private static final Line GAP = new Line(Tone.FAINT, "  ... (press r)");
 
     private final List<Part> parts = new ArrayList<>();
     private final int width;

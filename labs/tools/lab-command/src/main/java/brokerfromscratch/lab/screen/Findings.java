@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.screen;
 
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.tasks.Outlook;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -16,8 +17,12 @@ import java.util.Optional;
  */
 public record Findings(Save save, Stage stage, LocalDateTime since, Assignment assignment, QuickResult quick, Outlook outlook,
         Optional<Checks> checks, List<String> remarks) {
+    public static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    /** The status line for {@link Stage#NOT_JUDGED}. */
+    public static final String NOT_JUDGED = "Not judged. Save a file to try again.";
+
     /** @param news what {@code lab start} has printed, if it wrote these sources */
-    public record Save(int number, List<String> news) {}
+    public record Save(int number, List<Terminal.Said> news) {}
 
     public enum Stage {
         /** The key n is bringing the next step's code. */
@@ -39,6 +44,12 @@ public record Findings(Save save, Stage stage, LocalDateTime since, Assignment a
     public static Findings of(Save save, Assignment assignment) {
         return new Findings(save, Stage.TESTING, LocalDateTime.now(), assignment, QuickResult.NONE, Outlook.NONE,
             Optional.empty(), List.of());
+    }
+
+    /** Returns the empty findings with which the next save begins. */
+    public Findings ofNextSave(List<Terminal.Said> news) {
+        return of(new Save(save.number() + 1, news),
+            assignment == null ? null : assignment.focusedOn(new TaskStatus(this).shown().map(Assignment.Item::piece)));
     }
 
     public Findings at(Stage next) {
@@ -68,6 +79,10 @@ public record Findings(Save save, Stage stage, LocalDateTime since, Assignment a
         };
     }
 
+    public Checks.Part part() {
+        return checks.map(Checks::part).orElse(Checks.Part.STEPS);
+    }
+
     /** Returns the checks once they have ended. */
     public Optional<Checks> checked() {
         return checks.filter(any -> stage == Stage.CHECKED);
@@ -75,6 +90,6 @@ public record Findings(Save save, Stage stage, LocalDateTime since, Assignment a
 
     /** Returns the time of day at which this stage began. */
     public String time() {
-        return since.format(DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT));
+        return since.format(TIME);
     }
 }

@@ -10,11 +10,18 @@ import java.util.List;
  * @param opensAt  the line of the text that is at the top at first
  * @param scrolled how many rows the reader has moved from there; negative for upwards
  */
-public record Page(String title, List<String> text, int opensAt, int scrolled) {
+public record Page(Kind kind, String title, List<String> text, int opensAt, int scrolled) {
     private static final String KEYS = "q back   Space more   arrows scroll   h hint   s step   c chapter   r report";
 
-    public Page(String title, List<String> text, int opensAt) {
-        this(title, List.copyOf(text), opensAt, 0);
+    /** Reading and hints stay open after a save. The other kinds are about one save. */
+    public enum Kind { READING, HINTS, REPORT, MOMENT, NOT_MOVED }
+
+    public Page(Kind kind, String title, List<String> text, int opensAt) {
+        this(kind, title, List.copyOf(text), opensAt, 0);
+    }
+
+    public boolean outlastsSave() {
+        return kind == Kind.READING || kind == Kind.HINTS;
     }
 
     /** Returns this page after a key, which may have scrolled it. */
@@ -31,7 +38,7 @@ public record Page(String title, List<String> text, int opensAt, int scrolled) {
     Page scrolledBy(int rows, Window window) {
         var from = rows(text.subList(0, opensAt), window).size();
         var top = Math.max(0, Math.min(top(window) + rows, lastTop(window)));
-        return new Page(title, text, opensAt, top - from);
+        return new Page(kind, title, text, opensAt, top - from);
     }
 
     /** Moves by whole windows. One row stays visible. */
@@ -63,6 +70,6 @@ public record Page(String title, List<String> text, int opensAt, int scrolled) {
     }
 
     private static List<Line> rows(List<String> text, Window window) {
-        return text.stream().flatMap(line -> Line.of(Tone.PLAIN, line, window.width()).stream()).toList();
+        return window.text(Tone.PLAIN, text);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record QuickResult(RulesReport report, List<Piece> leftBehind) {
     /** No test could run. */
-    public static final QuickResult NONE = new QuickResult(new RulesReport(List.of(), List.of()), List.of());
+    public static final QuickResult NONE = new QuickResult(new RulesReport(Optional.empty(), List.of()), List.of());
 
     public boolean hasRun() {
         return !report.verdicts().isEmpty();
@@ -45,7 +45,7 @@ public record QuickResult(RulesReport report, List<Piece> leftBehind) {
     }
 
     private RulesReport current() {
-        return new RulesReport(report.compileError(),
+        return new RulesReport(report.problem(),
             report.verdicts().stream().filter(verdict -> !leftBehind.contains(verdict.task())).toList());
     }
 }

@@ -4,9 +4,9 @@ import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.RequirementMark;
 import brokerfromscratch.lab.check.RequirementMark.State;
+import brokerfromscratch.lab.check.Requirements;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.steps.LabFile;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,13 +15,9 @@ import java.util.TreeSet;
 /**
  * Where the learner stands after a run: what has just turned green, and what is next.
  *
- * @param home   the lab's folder
  * @param before what {@link #holding} returned after the run before
  */
-public record Standing(LabReport report, Path home, Set<String> before) {
-    /** Stays among the things that hold, so that a lab has only one first win. */
-    private static final String WON = "won";
-
+public record Standing(LabReport report, Requirements page, Set<String> before) {
     /** Returns the name of a green step in {@link #holding}. */
     public static String green(int step) {
         return "step " + step;
@@ -34,7 +30,7 @@ public record Standing(LabReport report, Path home, Set<String> before) {
             var number = step.number();
             if (report.isGreen(number)) {
                 holding.add(green(number));
-            } else if (report.ofStep(number).stream().anyMatch(Standing::isOpen)) {
+            } else if (report.ofStep(number).stream().anyMatch(CheckResult::isOpen)) {
                 holding.remove(green(number));
             }
             for (var mark : marks(number)) {
@@ -44,9 +40,6 @@ public record Standing(LabReport report, Path home, Set<String> before) {
                     holding.remove(name(mark));
                 }
             }
-        }
-        if (!before.isEmpty() || !holding.isEmpty()) {
-            holding.add(WON);
         }
         return holding;
     }
@@ -64,51 +57,38 @@ public record Standing(LabReport report, Path home, Set<String> before) {
             .toList();
     }
 
+    /** A requirement is no win while a check fails, because code that does harm can meet one, too. */
     public boolean isWin() {
-        return !newSteps().isEmpty() || !newRequirements().isEmpty();
+        return !newSteps().isEmpty() || !fails() && !newRequirements().isEmpty();
     }
 
-    /** Returns the same results with nothing left to celebrate. */
-    public Standing withoutWins() {
-        return new Standing(report, home, holding());
-    }
-
-    boolean isFirstWin() {
-        return before.isEmpty() && isWin();
+    boolean fails() {
+        return report.next().filter(CheckResult::failed).isPresent();
     }
 
     public boolean isDone() {
         return report.isAllGreen();
     }
 
-    /** Returns the first check that fails, or else the first one whose code is not written. Remarks block nobody. */
-    public Optional<CheckResult> next() {
-        var open = report.checks().stream().filter(check -> isOpen(check) && !check.isReview()).toList();
-        return open.stream().filter(check -> check.status() == Status.FAILED).findFirst().or(() -> open.stream().findFirst());
-    }
-
     /** Returns the step on which the learner works. It is empty if all are green, or only the moment fails. */
     public Optional<LabFile.Step> step() {
         var holding = holding();
-        return report.lab().steps().stream().filter(step -> next().map(check -> check.step() == step.number())
+        return report.lab().steps().stream().filter(step -> report.next().map(check -> check.step() == step.number())
             .orElse(!holding.contains(green(step.number())))).findFirst();
     }
 
-    /** Returns the requirement that a check belongs to. */
-    Optional<RequirementMark> markOf(CheckResult check) {
-        return marks(check.step()).stream().filter(mark -> mark.check().equals(check))
-            .filter(mark -> !check.breaksAnother() || mark.state() == State.BROKEN).findFirst();
+    /** Returns the name of the requirement to work on: that of the next check, or else the first open one that isn't folded. */
+    Optional<String> nextRequirement(int step) {
+        var met = marks(step).stream().filter(mark -> mark.check().passed()).map(RequirementMark::name).toList();
+        return report.next().map(CheckResult::broken).filter(name -> page.words(name).isPresent() && !page.isFolded(name))
+            .or(() -> page.openIn(step).filter(name -> !met.contains(name)).findFirst());
     }
 
     List<RequirementMark> marks(int step) {
-        return RequirementMark.ofStep(report, step, home);
+        return RequirementMark.ofStep(report, step, page);
     }
 
     private static String name(RequirementMark mark) {
         return mark.check().step() + " " + mark.words();
-    }
-
-    private static boolean isOpen(CheckResult check) {
-        return check.status() == Status.FAILED || check.status() == Status.TODO;
     }
 }

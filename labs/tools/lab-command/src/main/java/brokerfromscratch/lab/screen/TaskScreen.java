@@ -1,189 +1,153 @@
 package brokerfromscratch.lab.screen;
 
-import brokerfromscratch.lab.check.CheckResult;
-import brokerfromscratch.lab.check.LabReport;
-import brokerfromscratch.lab.check.ReportText;
-import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.rules.Verdict;
-import brokerfromscratch.lab.screen.Findings.Stage;
 import brokerfromscratch.lab.screen.Line.Tone;
-import brokerfromscratch.lab.tasks.TaskStartText;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/**
- * Lays out the screen of {@code lab watch}, task by task. It shows nothing but the findings about one save:
- *
- * <pre>
- *   the lab and its step
- *   one line per task
- *   the details: the first failure, or the open task, or the finished lab. Only these are cut to fit
- *   the offers
- *   the status line and the keys
- * </pre>
- */
-public record TaskScreen(Findings found, Path home, Window window) {
-    private static final String KEYS = "t task   h hint   s step   c chapter   r report   m moment   n next   q quit";
-    private static final String MORE_IN_REPORT = "Press r for the rest.";
-    private static final String MORE_IN_TASK = "Press t for the whole task.";
+/** Fills the {@link Layout} of {@code lab watch}, task by task. It shows nothing but the task and the findings about one save. */
+public record TaskScreen(Findings found, Window window) {
+    private static final String KEYS = "t task  h hint  a answer  s step  c chapter  r report  %sn next  q quit";
     private static final String NOT_COUNTING = " doesn't count until it passes";
-    private static final int MOST_NEWS = 2;         // lines
-    private static final int MOST_EARLIER_TASKS = 2;
+    private static final int MOST_NEWS = 3;         // rows
+    private static final int MOST_OTHER_TASKS = 2;  // rows, in the short form
 
     public List<Line> lines(String statusLine) {
         var inHeading = status().inHeading();
         var lab = inHeading.map(Assignment.Item::lab).orElse(found.assignment().lab());
         var step = lab.step(inHeading.map(task -> task.piece().step()).orElse(found.assignment().step()));
-        var isReopened = inHeading.filter(task -> !isOfStep(task)).isPresent();
+        var isReopened = inHeading.filter(task -> !found.assignment().isOfStep(task)).isPresent();
         var title = Line.between(Tone.STRONG, "Lab %s, step %d of %d: %s".formatted(lab.lab(), step.number(), lab.steps().size(),
             step.title()), isReopened ? "(project at " + found.assignment().stop() + ")" : "", window.width());
-        return window.frame(title, body(), statusLine, KEYS);
+        var keys = KEYS.formatted(status().offersMoment() ? "m moment  " : "");
+        var room = window.room(keys);
+        var body = status().showsBanner() ? finishedLab(room) : body(new Layout(window, task(), room));
+        return window.frame(title, body, statusLine, keys);
     }
 
-    private List<Line> body() {
-        if (found.stage() == Stage.BLOCKED) {
-            return cut(text(Tone.PLAIN, found.remarks()), window.room(KEYS), MORE_IN_REPORT);
-        }
-        var news = cut(text(Tone.PLAIN, TaskStartText.forWatch(found.save().news())), MOST_NEWS,
-            "Press r for all that has changed.");
-        var top = joined(news, taskLines());
-        var offers = text(Tone.STRONG, status().offers());
-        var room = window.room(KEYS) - top.size() - 1 - offers.size();
-        var details = details(room);
-        var upper = spaced(top, details);
-        return details.size() < room ? spaced(upper, offers) : joined(upper, offers);
+    private List<Line> task() {
+        return status().shown().map(task -> Line.joined(
+                window.text(Tone.STRONG, task.piece().task().method() + ": " + task.text().question()),
+                window.text(Tone.PLAIN, task.text().requirements()), window.text(Tone.PLAIN, task.text().tools())))
+            .orElseGet(() -> window.text(Tone.STRONG, "This step has no task. Press s to read about the code that it adds."));
     }
 
-    // ---- one line per task ----
-
-    private List<Line> taskLines() {
-        var tasks = found.assignment().tasks();
-        var earlier = tasks.stream().filter(task -> !isOfStep(task)).flatMap(task -> lineOf(task.piece()).stream()).toList();
-        return joined(cut(earlier, MOST_EARLIER_TASKS, "        Press r for more tasks of earlier steps."),
-            tasks.stream().filter(this::isOfStep).flatMap(task -> lineOf(task.piece()).stream()).toList());
-    }
-
-    private boolean isOfStep(Assignment.Item task) {
-        return Stop.of(task.piece()).equals(found.assignment().stop());
-    }
-
-    private List<Line> lineOf(Piece task) {
-        var title = Verdict.titleOf(task);
-        var verdict = found.quick().verdictOn(task).orElse(new Verdict(task, title, List.of()));
-        var test = verdict.decisive();
-        var isLeftBehind = found.quick().leftBehind().contains(task);
-        return switch (verdict.kind()) {
-            case PASSED -> text(Tone.GOOD, verdict.inWords());
-            case FAILED -> text(Tone.BAD, "FAILED  " + title + (isLeftBehind ? NOT_COUNTING : ""));
-            case OPEN -> text(Tone.PLAIN, "open    " + title + " is not written yet: " + withoutFolder(test.story().get(0)));
-            case NEEDS_TASK -> text(Tone.PLAIN, "waits   " + title
-                + (isLeftBehind ? NOT_COUNTING : " needs " + Verdict.titleOf(test.stub()) + " first"));
-            case CANNOT_RUN -> text(Tone.FAINT, "...     " + title);
+    private List<Line> body(Layout layout) {
+        return switch (found.stage()) {
+            case MOVING -> List.of();
+            case BLOCKED -> layout.with(window.text(Tone.STRONG, found.remarks()));
+            case NOT_JUDGED -> layout.withoutVerdict(found.remarks());
+            case TESTING, WAITING, CHECKING, TESTED, CHECKED -> verdict(layout);
         };
     }
 
-    private static String withoutFolder(String place) {
-        return place.replaceFirst(".*[/\\\\]", "");
-    }
-
-    // ---- the details ----
-
-    private List<Line> details(int room) {
-        if (found.stage() == Stage.MOVING) {
-            return List.of();
+    private List<Line> verdict(Layout layout) {
+        var problem = found.quick().report().problem().or(() -> found.checked().map(checks -> checks.report().problem()));
+        if (problem.isPresent()) {
+            return layout.withProblem(problem.get(), found.remarks());
         }
-        if (found.stage() == Stage.NOT_JUDGED) {
-            return cut(text(Tone.PLAIN, found.remarks()), room, MORE_IN_REPORT);
+        var failed = found.checked().flatMap(Checks::failure);
+        if (failed.isPresent()) {
+            var heading = window.text(Tone.BAD, "Failing check:  " + failed.get().name() + ": " + failed.get().title());
+            var offers = window.text(Tone.PLAIN, status().offers());
+            return layout.withFailure(Line.joined(inOneParagraph(found.assignment().tasks()), offers, heading),
+                new Failure(failed.get(), true, window.width()), found.remarks());
         }
-        if (!found.quick().report().compiles()) {
-            return problem(found.quick().report().lines(), room);
+        return quickTests(layout);
+    }
+
+    /** The verdict on the task above comes last, so that its failing example can follow. */
+    private List<Line> quickTests(Layout layout) {
+        var shown = status().shown().stream().toList();
+        var others = found.assignment().tasks().stream().filter(task -> !shown.contains(task)).toList();
+        var offers = window.text(Tone.STRONG, status().offers());
+        var news = window.cut(window.text(Tone.PLAIN, found.save().news().stream().filter(Terminal.Said::isHighlight)
+            .map(said -> said.text().strip()).toList()), MOST_NEWS);
+        var own = Line.joined(oneLineEach(shown), window.indented(example()));
+        var whole = Line.joined(oneLineEach(others), own, offers, news, runningCheck());
+
+        var wayOn = status().leadsOn() ? offers : List.<Line>of();
+        var inShort = Line.joined(inOneParagraph(others), own, wayOn, news);
+        if (inShort.size() > layout.room() * 2 / 3) {       // the other tasks and the news would crowd out this task
+            var heading = oneLineEach(shown);
+            inShort = Line.joined(heading, exampleIn(layout.mostForVerdict() - heading.size() - wayOn.size()), wayOn);
         }
-        if (status().isRed()) {
-            var checks = found.checked().orElseThrow();
-            return checks.failure().map(check -> failedCheck(check, room))
-                .orElseGet(() -> problem(ReportText.inWidth(checks.report(), home, window.symbols(), window.width()), room));
+        return layout.with(whole, inShort);
+    }
+
+    // ---- the tasks' verdicts ----
+
+    private List<Line> oneLineEach(List<Assignment.Item> tasks) {
+        return tasks.stream().map(this::verdictOn)
+            .flatMap(verdict -> window.text(Tone.of(verdict.kind()), inShort(verdict) + detailsOf(verdict)).stream()).toList();
+    }
+
+    private List<Line> inOneParagraph(List<Assignment.Item> tasks) {
+        var text = tasks.stream().map(task -> inShort(verdictOn(task)).replaceAll(" +", String.valueOf(Paragraph.NO_BREAK)))
+            .collect(Collectors.joining(", "));
+        return tasks.size() < 2 ? oneLineEach(tasks) : window.cut(window.text(Tone.PLAIN, text), MOST_OTHER_TASKS);
+    }
+
+    private Verdict verdictOn(Assignment.Item task) {
+        return found.quick().verdictOn(task.piece()).orElse(new Verdict(task.piece(), Verdict.titleOf(task.piece()), List.of()));
+    }
+
+    private static String inShort(Verdict verdict) {
+        return switch (verdict.kind()) {
+            case PASSED -> "ok      ";
+            case FAILED -> "FAILED  ";
+            case OPEN -> "open    ";
+            case NEEDS_TASK -> "waits   ";
+            case CANNOT_RUN -> "...     ";
+        } + verdict.title();
+    }
+
+    private String detailsOf(Verdict verdict) {
+        var test = verdict.decisive();
+        var isLeftBehind = found.quick().leftBehind().contains(verdict.task());
+        return switch (verdict.kind()) {
+            case FAILED -> isLeftBehind ? NOT_COUNTING : ": " + test.title();
+            case OPEN -> " is not written yet: " + test.story().get(0).replaceFirst(".*[/\\\\]", "");
+            case NEEDS_TASK -> isLeftBehind ? NOT_COUNTING : " needs " + Verdict.titleOf(test.stub()) + " first";
+            case PASSED, CANNOT_RUN -> "";
+        };
+    }
+
+    private List<String> example() {
+        return status().shown().map(this::verdictOn).filter(verdict -> verdict.kind() == Verdict.Kind.FAILED)
+            .map(verdict -> verdict.decisive().story()).orElse(List.of());
+    }
+
+    /** An example tells a situation, and then indents what went wrong. If it's too long, the rows around that place stay. */
+    private List<Line> exampleIn(int room) {
+        var rows = window.indented(example());
+        var kept = Math.max(1, room - 1);
+        if (rows.size() <= kept + 1) {
+            return rows;
         }
-        if (status().showsBanner()) {
-            return finishedLab(found.checked().orElseThrow().report(), room);
-        }
-        return status().subject()
-            .map(task -> found.quick().has(task.piece(), Verdict.Kind.FAILED) ? failedTask(task, room) : openTask(task, room))
-            .orElseGet(this::runningCheck);
+        var situation = window.indented(example().stream().takeWhile(line -> !line.startsWith("    ")).toList());
+        var first = Math.max(0, Math.min(rows.size() - kept, situation.size() - kept * 2 / 3));
+        return Line.joined(rows.subList(first, first + kept), window.text(Tone.FAINT, "  ... Press r for the whole example."));
     }
 
-    private List<Line> openTask(Assignment.Item task, int room) {
-        var more = text(Tone.FAINT, MORE_IN_TASK);
-        var withTools = joined(spaced(question(task), text(Tone.PLAIN, task.text().tools())), more);
-        return withTools.size() <= room ? withTools : cut(joined(question(task), more), room, MORE_IN_TASK);
-    }
-
-    private List<Line> question(Assignment.Item task) {
-        return joined(text(Tone.STRONG, task.piece().task().method() + ": " + task.text().question()),
-            text(Tone.PLAIN, task.text().requirements()));
-    }
-
-    private List<Line> failedTask(Assignment.Item task, int room) {
-        var test = found.quick().report().of(task.piece()).decisive();
-        var failure = joined(text(Tone.BAD, task.piece().task().method() + " fails this test: " + test.title()),
-            text(Tone.PLAIN, indented(test.story())));
-        var withQuestion = spaced(failure, question(task));
-        return withQuestion.size() <= room ? withQuestion : cut(failure, room, MORE_IN_REPORT);
-    }
-
-    private List<Line> problem(List<String> lines, int room) {
-        var problem = joined(text(Tone.BAD, lines.get(0)), text(Tone.PLAIN, lines.subList(1, lines.size())));
-        return cut(joined(problem, WatchScreen.differencesIn(found.remarks(), room - problem.size(), window)), room,
-            MORE_IN_REPORT);
-    }
-
-    private List<Line> failedCheck(CheckResult check, int room) {
-        var heading = text(Tone.BAD, "Failing check:  " + check.name() + ": " + check.title());
-        var compared = WatchScreen.differencesIn(found.remarks(), (room - heading.size()) / 2, window);
-        var failure = new Failure(check, true, window.width()).in(room - heading.size() - compared.size());
-        return joined(joined(heading, failure), compared);
-    }
+    // ---- the checks ----
 
     private List<Line> runningCheck() {
-        return found.checks().flatMap(Checks::running).map(check -> text(Tone.FAINT, "Checking: " + check.title()))
+        return found.checks().flatMap(Checks::running).map(check -> window.text(Tone.FAINT, "Checking: " + check.title()))
             .orElse(List.of());
     }
 
-    private List<Line> finishedLab(LabReport report, int room) {
-        var story = report.ofOwnMoment().stream().flatMap(check -> check.output().stream()).toList();
-        var moment = joined(text(Tone.GOOD, window.tick() + " " + report.lab().moment()), text(Tone.PLAIN, indented(story)));
-        return cut(joined(window.banner("You have finished lab %s!".formatted(report.lab().lab())), moment), room,
-            MORE_IN_REPORT);
+    private List<Line> finishedLab(int room) {
+        var report = found.checked().orElseThrow().report();
+        var offers = window.text(Tone.STRONG, status().offers());
+        var above = Line.joined(window.banner(report.lab().lab(), found.outlook().isLabFinished()),
+            oneLineEach(found.assignment().tasks()), window.moment(report));
+        return Line.joined(window.cut(above, room - offers.size()), offers);
     }
 
     private TaskStatus status() {
         return new TaskStatus(found);
-    }
-
-    // ---- lines ----
-
-    private List<Line> cut(List<Line> lines, int room, String whereToReadOn) {
-        return lines.size() <= room ? lines : joined(lines.subList(0, Math.max(0, room - 1)), text(Tone.FAINT, whereToReadOn));
-    }
-
-    private List<Line> text(Tone tone, String paragraph) {
-        return Line.of(tone, paragraph, window.width());
-    }
-
-    private List<Line> text(Tone tone, List<String> paragraphs) {
-        return paragraphs.stream().flatMap(paragraph -> text(tone, paragraph).stream()).toList();
-    }
-
-    private static List<String> indented(List<String> lines) {
-        return lines.stream().map("  "::concat).toList();
-    }
-
-    private static List<Line> joined(List<Line> upper, List<Line> lower) {
-        return Stream.concat(upper.stream(), lower.stream()).toList();
-    }
-
-    private static List<Line> spaced(List<Line> upper, List<Line> lower) {
-        return joined(upper.isEmpty() || lower.isEmpty() ? upper : joined(upper, List.of(Line.EMPTY)), lower);
     }
 }

@@ -1,7 +1,6 @@
 package brokerfromscratch.lab.screen;
 
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.Findings.Stage;
 import brokerfromscratch.lab.tasks.Outlook.Way;
@@ -17,18 +16,32 @@ import java.util.function.Predicate;
 public record TaskStatus(Findings found) {
     private static final int LONG_WAIT_SECONDS = 3;
 
-    /** Returns the task that the screen and its keys are about. One that the learner has left behind comes last. */
+    /** Returns the task that needs the learner's work. One that the learner has left behind comes last. */
     public Optional<Assignment.Item> subject() {
         var quick = found.quick();
         return first(task -> quick.has(task.piece(), Verdict.Kind.FAILED) && !quick.leftBehind().contains(task.piece()))
             .or(() -> first(task -> quick.has(task.piece(), Verdict.Kind.OPEN)))
+            .or(() -> focus().filter(any -> !hasVerdicts()))
             .or(() -> first(task -> task.isPending() && !quick.has(task.piece(), Verdict.Kind.PASSED) && !hasPassed()))
             .or(() -> first(task -> quick.has(task.piece(), Verdict.Kind.FAILED)));
     }
 
+    /** Returns the task at the top of the screen. It stays there after it has passed, because the learner may still be typing. */
+    public Optional<Assignment.Item> shown() {
+        return subject().or(this::focus).or(() -> first(found.assignment()::isOfStep));
+    }
+
+    private Optional<Assignment.Item> focus() {
+        return found.assignment().focus().flatMap(piece -> first(task -> task.piece().id().equals(piece.id())));
+    }
+
+    private boolean hasVerdicts() {
+        return found.quick().hasRun() && found.quick().report().compiles();
+    }
+
     /** Returns the subject if it belongs in the heading. Otherwise the heading names the project's step. */
     public Optional<Assignment.Item> inHeading() {
-        return subject().filter(task -> !found.quick().leftBehind().contains(task.piece()));
+        return subject().filter(task -> task.isPending() || found.assignment().isOfStep(task));
     }
 
     private Optional<Assignment.Item> first(Predicate<Assignment.Item> which) {
@@ -46,7 +59,7 @@ public record TaskStatus(Findings found) {
         return way() == Way.OPEN || way() == Way.END_OF_LAB;
     }
 
-    boolean isRed() {
+    private boolean isRed() {
         return found.checked().filter(Checks::isRed).isPresent();
     }
 
@@ -58,11 +71,22 @@ public record TaskStatus(Findings found) {
         return hasPassed() && isLabGreen() && found.quick().failing().isEmpty();
     }
 
+    /** The moment needs all of the lab's code, and each of its tasks. */
+    public boolean offersMoment() {
+        var hasAllCode = found.assignment().step() == found.assignment().lab().steps().size();
+        return isLabGreen() || hasAllCode && hasPassed();
+    }
+
     private Way way() {
         return found.outlook().way();
     }
 
     // ---- the offers ----
+
+    /** Returns true if the offers say how to go on, so that they matter more than the task's text. */
+    boolean leadsOn() {
+        return hasPassed() || way() == Way.LACKS_CODE;
+    }
 
     List<String> offers() {
         if (way() == Way.LACKS_CODE) {
@@ -73,8 +97,8 @@ public record TaskStatus(Findings found) {
             offers.add("Press a to compare what has passed with our answer.");
         }
         if (hasPassed()) {
-            found.outlook().example().map(NextStep::wrapped).ifPresent(offers::add);
-            if (isLabGreen() && !found.outlook().isLabFinished()) {
+            found.outlook().example().ifPresent(offers::add);
+            if (isLabGreen() && !found.outlook().isLabFinished() && way() == Way.OPEN) {    // otherwise, the advice says so
                 offers.add(TaskRoute.notDoneYet(found.assignment().lab().lab()));
             }
             wayOn().ifPresent(offers::add);
@@ -101,7 +125,7 @@ public record TaskStatus(Findings found) {
             case BLOCKED -> "Nothing is tested until you've fixed this.";
             case TESTED -> "Tested at %s: %s.".formatted(found.time(), found.quick().inWords());
             case CHECKED -> "Checked at %s: %s.".formatted(found.time(), verdict());
-            case NOT_JUDGED -> "There is no result. Save a file to try again.";
+            case NOT_JUDGED -> Findings.NOT_JUDGED;
         };
     }
 

@@ -48,7 +48,7 @@ record TaskGate(LearnerContext context, Stop here) {
         var now = Passed.of(context);
         var shown = unproven.stream().filter(task -> now.hasPassed(task) || !now.isSettled(task)).map(report::of).toList();
         if (!shown.isEmpty()) {
-            new RulesReport(report.compileError(), shown).lines().forEach(line -> say("%s", line));
+            new RulesReport(report.problem(), shown).lines().forEach(line -> say("%s", line));
         }
         sayFailures(unproven.stream().filter(now::isSettled).toList(), report);
         TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.project())).forEach(line -> say("%s", line));

@@ -151,7 +151,7 @@ public final class TaskRoute {
         var way = way();
         return new Outlook(way, TaskHelp.solvedIn(tested, shared.read()),
             way == Way.TASK_PENDING ? Optional.empty() : example().inWords(), progress.lab(lab.lab()).isFinished(),
-            way == Way.END_OF_LAB ? nextStep(context).asParagraph() : "");
+            way == Way.END_OF_LAB ? nextStep(context).inOneLine() : "");
     }
 
     private Way way() {
@@ -324,8 +324,8 @@ public final class TaskRoute {
             goOn(withOurs);
         } else {
             progress.started(String.valueOf(here.lab()));
-            context.terminal().say("Your project already has all the code for lab %s, so nothing has changed.", lab.lab());
-            context.terminal().say("To go back to one of its steps: %s STEP", typed);
+            context.terminal().highlight("Your project already has all the code for lab %s, so nothing has changed.", lab.lab());
+            context.terminal().highlight("To go back to one of its steps: %s STEP", typed);
             context.terminal().say("%s", nextStep(context).asParagraph());
         }
     }

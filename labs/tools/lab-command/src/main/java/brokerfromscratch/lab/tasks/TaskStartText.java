@@ -33,8 +33,6 @@ import java.util.stream.Stream;
  */
 public record TaskStartText(LearnerContext context, Passed before, Stop target, Predicate<Piece> isCurrent) {
     private static final int SHOWN_CHARACTERS = 90;
-    private static final String COPIED = "A copy of all your sources is in";
-    private static final String ARRIVED = "Your project has the code up to the end of this step.";
 
     String refusal(Move move, String command) {
         var lines = new ArrayList<>(List.of("nothing has changed, because your code and ours for step %s can't be combined:"
@@ -71,7 +69,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     void sayWhatIsElsewhere(List<Piece> tasks) {
         if (!tasks.isEmpty()) {
-            say("%s", setAside(tasks));
+            highlight("%s", setAside(tasks));
         }
     }
 
@@ -83,23 +81,26 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     void sayWhatHappened(Move move, List<Piece> returned, Optional<Path> copy, boolean hasRestored) {
         var project = before.project();
-        copy.ifPresent(folder -> say(COPIED + "%n  %s", context.repository().show(folder)));
+        copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
         if (project.position().isRecorded() && !project.position().behind().isEmpty()) {
-            say("These files were from an earlier step or release, and now have what they lacked: %s",
+            highlight("These files were from an earlier step or release, and now have what they lacked: %s",
                 names(project.position().behind()));
         }
-        say(hasRestored ? "The given code is restored, up to the end of this step." : ARRIVED);
+        say(hasRestored ? "The given code is restored, up to the end of this step."
+            : "Your project has the code up to the end of this step.");
         sayTasks(move, returned);
-        move.renamings().forEach(each -> say("Your %s in %s was renamed to %s, so that our code fits.", each.from(),
+        move.renamings().forEach(each -> highlight("Your %s in %s was renamed to %s, so that our code fits.", each.from(),
             StarterFiles.simple(each.path()), each.to()));
         var lost = move.lost();
         if (!lost.isEmpty()) {
-            say("These lines of yours were replaced. The copy still has them:");
+            highlight("These lines of yours were replaced. The copy still has them:");
             lost.forEach(place -> say("%s", shown(place)));
         }
         move.error().ifPresent(error -> {
-            say("Your project still doesn't compile: %s: %s", error.place().fileAndLine(), error.message().split("\\R")[0]);
-            say("To take our code where needed: %s --ours", OwnBrokerProject.restoring(target, context.hasPace(Pace.TASKS)));
+            highlight("Your project still doesn't compile: %s: %s", error.place().fileAndLine(),
+                error.message().split("\\R")[0]);
+            highlight("To take our code where needed: %s --ours",
+                OwnBrokerProject.restoring(target, context.hasPace(Pace.TASKS)));
         });
         sayIfOutdated(context);
     }
@@ -114,10 +115,10 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         var news = "This release has changed our code in %s. You can go on with the old code. "
             .formatted(names(project.outdated()));
         if (project.hasCodeBesideAnswers() && !project.isFromBeforeRecords()) {
-            terminal.say("%s", Paragraph.indented("", news + "CHANGELOG.md says what's new."));
+            terminal.highlight("%s", Paragraph.indented("", news + "CHANGELOG.md says what's new."));
             return;
         }
-        terminal.say("%s", Paragraph.indented("", news + "To restore all given code and keep your answers:"));
+        terminal.highlight("%s", Paragraph.indented("", news + "To restore all given code and keep your answers:"));
         terminal.say("  %s", OwnBrokerProject.restoring(project.position().step(), context.hasPace(Pace.TASKS)));
     }
 
@@ -179,7 +180,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         say("%nLab %s, step %d: %s%s", lab.lab(), step.number(), step.title(),
             isAtTaskPace && !tasks.isEmpty() ? " (" + step.taskMinutes() + " minutes)" : "");
         if (isAtTaskPace) {
-            say("  read    %s, %s", LearnerContext.type("book", lab.lab()), whereToRead(tasks));
+            highlight("  read    %s, %s", LearnerContext.type("book", lab.lab()), whereToRead(tasks));
         }
         for (var task : tasks) {
             var source = project.files().get(task.path());
@@ -205,14 +206,6 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         }
     }
 
-    /** Picks the printed lines that belong above the task in {@code lab watch}: what to read, and then anything unusual. */
-    public static List<String> forWatch(List<String> printed) {
-        var reading = printed.stream().filter(line -> line.matches(" {2}(read|IDE) {4}.*")).map(String::strip);
-        var unusual = printed.stream().takeWhile(line -> !line.isEmpty())
-            .filter(line -> Stream.of(" ", COPIED, ARRIVED).noneMatch(line::startsWith));
-        return Stream.concat(reading, unusual).toList();
-    }
-
     /** The reading includes the steps without a task that were passed over. */
     private String whereToRead(List<Piece> open) {
         var withinStep = open.isEmpty() ? "to its end" : "in step " + target.step();
@@ -223,9 +216,11 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     private void sayHowToGoOn(List<Piece> tasks, String quickTests) {
         if (tasks.contains(before.project().tasks().get(0))) {
-            say("  IDE     open %s as your project, not the one above it", OwnBrokerLab.IDE_FOLDER);
+            highlight("  IDE     open %s as your project, not the one above it", OwnBrokerLab.IDE_FOLDER);
         }
-        if (!tasks.isEmpty()) {
+        if (before.project().tasks().stream().map(Stop::of).noneMatch(target::equals)) {
+            say("  This step has no task.");
+        } else if (!tasks.isEmpty()) {
             say("  test    %s, or %s whenever you save", quickTests, LearnerContext.type("watch"));
         }
         say("  then    %s", target.step() < lab().file().steps().size() ? LearnerContext.type("start")
@@ -238,5 +233,10 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     private void say(String format, Object... values) {
         context.terminal().say(format, values);
+    }
+
+    /** {@code lab watch} shows these lines below the task: what to read, and anything unusual. */
+    private void highlight(String format, Object... values) {
+        context.terminal().highlight(format, values);
     }
 }

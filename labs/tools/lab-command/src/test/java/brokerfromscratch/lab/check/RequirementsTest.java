@@ -33,16 +33,16 @@ class RequirementsTest {
         use xref:../a.adoc#b[a `Log`] of <<step-1,step 1>> | use a Log of step 1
         """)
     void markup(String written, String shown, @TempDir Path folder) throws IOException {
-        var readme = Files.writeString(folder.resolve("README.adoc"), ". [[must-x]]" + written);
+        Files.writeString(folder.resolve("README.adoc"), ". [[must-x]]" + written);
 
-        assertThat(new Requirements(readme).words("x")).contains(shown);
+        assertThat(new Requirements(folder).words("x")).contains(shown);
     }
 
     @Test
     @DisplayName("has no markup left, and reads as in its chapter, in every lab")
     void allLabs() {
         assertThat(COURSE.layerLabs().stream().filter(CourseLab::exists)).isNotEmpty().allSatisfy(lab -> {
-            var requirements = new Requirements(lab.home().resolve("README.adoc"));
+            var requirements = new Requirements(lab.home());
             var chapter = Chapter.of(lab);
             assertThat(requirements.names()).as(lab.folder()).isNotEmpty().allSatisfy(name -> {
                 var words = requirements.words(name).orElseThrow();
@@ -50,5 +50,16 @@ class RequirementsTest {
                 assertThat(chapter.lines().get(chapter.anchors().get("must-" + name)).replace('\u00a0', ' ')).contains(words);
             });
         });
+    }
+
+    @Test
+    @DisplayName("or a promise opens every step in lab watch, and the methods to call have no markup left")
+    void allSteps() {
+        assertThat(COURSE.layerLabs().stream().filter(CourseLab::exists)).allSatisfy(lab -> lab.file().steps().forEach(step -> {
+            var page = new Requirements(lab.home());
+            var goal = page.promiseOf(step.number()).or(() -> page.openIn(step.number()).findFirst().flatMap(page::words));
+            assertThat(goal.orElse("")).as("%s, step %d", lab.folder(), step.number()).isNotBlank().doesNotContainPattern(MARKUP);
+            assertThat(String.join("\n", page.toolsOf(step.number(), ""))).doesNotContain("`", "xref:", "----", "|===");
+        }));
     }
 }

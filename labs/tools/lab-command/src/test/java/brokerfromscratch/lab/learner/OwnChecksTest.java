@@ -101,7 +101,7 @@ class OwnChecksTest {
 
         assertThat(out.toString(UTF_8)).contains("3000 readings arrived");
         assertThat(course.progress().lab("32")).matches(saved -> saved.isGreenAlone(full.lab()) && !saved.isFinished());
-        live.sayReport(full, course.ownBroker().sources(), false, false);
+        live.sayReport(full, false, false);
         live.conclude(full, true);
         assertThat(out.toString(UTF_8)).containsOnlyOnce("3000 readings arrived").contains("The lab is done");
     }
@@ -135,7 +135,7 @@ class OwnChecksTest {
         if (ofEarlierLabs != Status.NOT_RUN) {
             live.earlierLabsBegin(report(lab, Status.NOT_RUN));
         }
-        live.sayReport(report, course.ownBroker().sources(), false, false);
+        live.sayReport(report, false, false);
         live.conclude(report, !report.isMomentRed());
         return out.toString(UTF_8);
     }

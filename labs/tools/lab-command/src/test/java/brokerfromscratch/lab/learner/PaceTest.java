@@ -33,6 +33,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -220,7 +221,7 @@ class PaceTest {
 
     private static RulesReport report(List<Piece> tasks, Verdict.Kind kind) {
         var tests = List.of(new Verdict.Test("a test", kind, List.of(), null));
-        return new RulesReport(List.of(), tasks.stream().map(task -> new Verdict(task, task.id(), tests)).toList());
+        return new RulesReport(Optional.empty(), tasks.stream().map(task -> new Verdict(task, task.id(), tests)).toList());
     }
 
     private static int numberOf(OwnBrokerLab lab) {

@@ -7,6 +7,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -44,12 +45,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each result names its save, as in {@code <7>}, so the screen reveals where it came from. {@code -Dseed=N} replays a run. */
 @DisplayName("After any sequence of saves, late results and keys, lab watch")
 class RandomSavesTest {
-    private static final Window WINDOW = new Window(79, 24, true);
+    private static final Window WINDOW = new Window(79, 40, true);
     private static final Course COURSE = Course.of(new Repository(Path.of("../../..")));
     private static final Piece TASK = COURSE.ownBroker().pieces().named(31, "validate");
     private static final CheckJob JOB = COURSE.ownBrokerLab(31).check();
-    private static final Assignment ASSIGNMENT =
-        new Assignment(JOB.lab(), 3, List.of(new Assignment.Item(TASK, JOB.lab(), TaskText.of(TASK, COURSE), true)));
+    private static final Assignment ASSIGNMENT = new Assignment(JOB.lab(), 3,
+        List.of(new Assignment.Item(TASK, JOB.lab(), TaskText.of(TASK, COURSE), true)), Optional.empty());
     private static final Pattern MARK = Pattern.compile("<(\\d+)>");
     private static final String KEYS = "nnrrtqj\r\r\r";
 
@@ -143,6 +144,7 @@ class RandomSavesTest {
             if (screen.startsWith("Lab 31")) {
                 seen.add(truth);
                 assertThat(screen).as(name).contains(truth.words);
+                assertThat(screen.contains(Truth.UNKNOWN.words)).as(name).isEqualTo(truth != Truth.DONE);
                 exactlyIf(screen, "ok  ", Truth.PASSES, Truth.RED, Truth.DONE);
                 exactlyIf(screen, "Press a", Truth.PASSES, Truth.RED, Truth.DONE);
                 exactlyIf(screen, "the example", Truth.PASSES, Truth.DONE);
@@ -181,7 +183,8 @@ class RandomSavesTest {
 
     private static QuickResult quick(Verdict.Kind kind, String mark) {
         var verdict = new Verdict(TASK, "validate " + mark, List.of(new Verdict.Test(mark, kind, List.of(mark), null)));
-        var compileError = kind == Verdict.Kind.CANNOT_RUN ? List.of(mark) : List.<String>of();
+        var compileError = Optional.of(new Problem(Problem.Kind.DOES_NOT_COMPILE, List.of(mark)))
+            .filter(any -> kind == Verdict.Kind.CANNOT_RUN);
         return new QuickResult(new RulesReport(compileError, List.of(verdict)), List.of());
     }
 

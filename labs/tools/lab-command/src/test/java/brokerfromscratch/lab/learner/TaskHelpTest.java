@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
@@ -64,7 +65,7 @@ class TaskHelpTest {
     @DisplayName("passes over a task that has passed, and turns to one of an earlier lab that was reopened")
     void followsTheTask() throws Exception {
         answer(first);
-        Passed.of(context).note(new RulesReport(List.of(), List.of(verdict(first, Verdict.Kind.PASSED))));
+        Passed.of(context).note(new RulesReport(Optional.empty(), List.of(verdict(first, Verdict.Kind.PASSED))));
         assertThat(hint()).contains("requireNext");
         assertThat(course.say(new SolutionCommand())).contains("void requireNext").doesNotContain("findFirst");
 
@@ -83,7 +84,8 @@ class TaskHelpTest {
 
         assertThat(help.toTest()).containsExactly(first, second);
         for (var ofFirst : List.of(Verdict.Kind.PASSED, Verdict.Kind.NEEDS_TASK)) {
-            var report = new RulesReport(List.of(), List.of(verdict(first, ofFirst), verdict(second, Verdict.Kind.FAILED)));
+            var report = new RulesReport(Optional.empty(),
+                List.of(verdict(first, ofFirst), verdict(second, Verdict.Kind.FAILED)));
             assertThat(help.choose(Optional.of(report))).hasValue(second);
         }
     }
@@ -98,7 +100,7 @@ class TaskHelpTest {
         assertThat(press(state, "h")).contains("lastSequence()");
 
         answer(first);
-        var quick = new QuickResult(new RulesReport(List.of(),
+        var quick = new QuickResult(new RulesReport(Optional.empty(),
             List.of(verdict(first, Verdict.Kind.PASSED), verdict(second, Verdict.Kind.FAILED))), List.of());
         state.found(state.latest().with(quick).with(project.outlook(quick)).at(Stage.TESTED));
 
@@ -106,6 +108,21 @@ class TaskHelpTest {
         assertThat(press(state, "a")).contains("lastSequence()", "resends every unanswered batch")
             .doesNotContain("void requireNext");
         assertThat(press(state, "h")).contains("Sequences.requireNext");
+    }
+
+    @Test
+    @DisplayName("in lab watch stays with the task that has just failed while the next save doesn't compile")
+    void focus() {
+        var project = new WatchedProject(context, context.lab("33"), null);
+        var state = new WatchState(new TaskView(context, context.lab("33").home()), project.assignment());
+        var verdicts = List.of(verdict(first, Verdict.Kind.OPEN), verdict(second, Verdict.Kind.FAILED));
+        state.found(state.latest().with(new QuickResult(new RulesReport(Optional.empty(), verdicts), List.of())));
+
+        state.saved(List.of());
+        var typo = new RulesReport(Optional.of(new Problem(Problem.Kind.DOES_NOT_COMPILE, List.of("a typo"))), List.of());
+        state.found(state.latest().with(new QuickResult(typo, List.of())).at(Stage.TESTED));
+
+        assertThat(press(state, "")).containsSubsequence("requireNext: ", "a typo").doesNotContain("originalOf: ");
     }
 
     @Test

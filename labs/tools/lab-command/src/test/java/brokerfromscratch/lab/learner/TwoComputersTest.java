@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -127,10 +128,10 @@ class TwoComputersTest {
 
         Files.writeString(topics, "<<<<<<< HEAD\n" + resolved);
         assertThat(watched.look()).map(Mishap::kind).contains(Mishap.Kind.CONFLICT);
-        assertThat(watched.hasChangedLab()).isFalse();
 
         Files.writeString(topics, resolved);
-        assertThat(watched.hasChangedLab()).isTrue();
+        assertThat(watched.look()).isEmpty();
+        assertThat(watched.assignment().stop().lab()).isEqualTo(32);
     }
 
     private void changeComputer() throws IOException {
@@ -140,7 +141,7 @@ class TwoComputersTest {
 
     private void quickTests(Verdict.Kind kind) {
         var tests = List.of(new Verdict.Test("a test", kind, List.of(), null));
-        Passed.of(context).note(new RulesReport(List.of(), List.of(new Verdict(task, task.id(), tests))));
+        Passed.of(context).note(new RulesReport(Optional.empty(), List.of(new Verdict(task, task.id(), tests))));
     }
 
     private String start(String... arguments) throws Exception {

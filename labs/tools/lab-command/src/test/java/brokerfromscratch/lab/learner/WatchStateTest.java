@@ -55,7 +55,7 @@ class WatchStateTest {
         course = new SmallCourse(root);
         course.write("book/chapters/02-segments.adoc", "= 02\n\nWhy.\n\n[#step-1]\n== Step 1\n\n" + "How.\n\n".repeat(20));
         var context = LearnerContext.at(course.repository(), Terminal.into(System.out));
-        session = new WatchSession(new WatchedProject(context, course.lab(), null), new Idle());
+        session = new WatchSession(new WatchedProject(context, course.lab(), null), new Idle(), Optional.empty());
     }
 
     @Test
@@ -64,6 +64,13 @@ class WatchStateTest {
         assertThat(press('h')).contains("Where does it end?").doesNotContain("Ask the size");
         assertThat(press('h')).contains("Ask the size");
         assertThat(course.say(new HintCommand(), "02")).contains("Hint 3").doesNotContain("Hint 2");
+    }
+
+    @Test
+    @DisplayName("m isn't offered while the moment could only fail, and m and a say why they do nothing")
+    void tooEarly() throws IOException {
+        assertThat(press('m')).contains("The moment comes once a step is green").doesNotContain("m moment");
+        assertThat(press('a')).contains("a answer", "No worked answer");
     }
 
     @Test

@@ -9,6 +9,7 @@ import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.InsideRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.Requirements;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
@@ -32,6 +33,10 @@ class FoldedRulesTest {
     @BeforeEach
     void page() throws IOException {
         Files.writeString(home.resolve("README.adoc"), """
+            == Step 1: Fruit
+
+            *Your promise:* no fruit is lost.
+
             [%collapsible.rules]
             .The rules that the checks enforce
             ====
@@ -51,14 +56,27 @@ class FoldedRulesTest {
     }
 
     @Test
-    @DisplayName("appears once it is met, while the rule of an unwritten method stays hidden")
-    void met() {
-        assertThat(screens(check("apples", PASSED), check("pears", PASSED), check("pears", TODO)))
-            .allSatisfy(text -> assertThat(text).contains("count apples").doesNotContain("pears"));
+    @DisplayName("stays hidden when it is met, or broken by an example that gives its reason, which stands below the promise")
+    void explained() {
+        var failed = new CheckResult("Check", "a", "title of pears", "pears", false, 1, false, FAILED, "a call", "1", "2",
+            "a reason", List.of(), List.of(), 0, 0);
+        var screens = screens(check("apples", PASSED), failed);
+
+        assertThat(screens).allSatisfy(text -> assertThat(text).contains("a reason", "unfold").doesNotContain("apples", "pears"));
+        assertThat(screens.get(0)).containsSubsequence("Your promise: no fruit is lost.", "a call", "expected");
     }
 
     @Test
-    @DisplayName("appears once it is broken")
+    @DisplayName("appears once its step has passed")
+    void passed() {
+        var next = new CheckResult("Check", "b", "", "", false, 2, false, TODO, "", null, null, "", List.of(), List.of(), 0, 0);
+
+        assertThat(screens(check("apples", PASSED), check("pears", PASSED), next))
+            .allSatisfy(text -> assertThat(text).contains("count apples", "weigh pears"));
+    }
+
+    @Test
+    @DisplayName("comes with its own failure if nothing else explains that")
     void broken() {
         assertThat(screens(check("apples", TODO), check("pears", FAILED)))
             .allSatisfy(text -> assertThat(text).contains("must weigh pears.").doesNotContain("apples"));
@@ -67,13 +85,16 @@ class FoldedRulesTest {
     @Test
     @DisplayName("appears on request")
     void unfolded() {
-        var lines = ReportText.unfolded(report(check("apples", TODO), check("pears", TODO)), home, false, false, false);
+        var lines = new ReportText(report(check("apples", TODO), check("pears", TODO)), home, new ReportText.Style(false, true))
+            .lines(false, false);
 
         assertThat(lines).contains("      - count apples", "      - weigh pears").noneMatch(line -> line.contains("--unfold"));
     }
 
     private List<String> screens(CheckResult... checks) {
-        var watch = WatchScreen.lines(new Standing(report(checks), home, Set.of()), List.of(), "", "", new Window(79, 24, false));
+        var standing = new Standing(report(checks), new Requirements(home), Set.of());
+        var screen = new StepScreen(standing, new Window(79, 24, false), false);
+        var watch = screen.ofChecks(List.of(), List.of(), false);
         return List.of(watch.stream().map(Line::text).collect(Collectors.joining("\n")),
             String.join("\n", ReportText.of(report(checks), home, true, false, false)));
     }

@@ -3,6 +3,11 @@ package brokerfromscratch.lab.screen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.TaskText;
 import brokerfromscratch.lab.pieces.Task;
@@ -15,21 +20,25 @@ import brokerfromscratch.lab.tasks.Outlook.Way;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("In a terminal of 80 by 24, each task")
 class TaskScreenTest {
-    private static final Window WINDOW = new Window(79, 24, true);
+    private static final List<String> EXAMPLE = List.of("one", "two", "three", "four", "    expected 1, got 2", "a", "cause");
     private static final Course COURSE = Course.of(new Repository(Path.of("../../..")));
     private static final List<Assignment.Item> TASKS = COURSE.ownBroker().pieces().tasks().stream()
         .map(task -> new Assignment.Item(task, COURSE.ownBrokerLab(task.lab()).file(), TaskText.of(task, COURSE), true)).toList();
 
     @Test
-    @DisplayName("shows its question and all its requirements, below one line for each task of its step")
+    @DisplayName("shows its question and all its requirements, above a verdict for each task of its step")
     void fits() {
         assertThat(TASKS).hasSize(25);
-        TASKS.forEach(task -> assertShown(task, Stop.of(task.piece()), "", "  read    ./lab book 37, from the beginning"));
+        TASKS.forEach(task -> assertShown(task, Stop.of(task.piece()),
+            new Terminal.Said("  read    ./lab book 37, from the beginning", true)));
     }
 
     @Test
@@ -53,25 +62,71 @@ class TaskScreenTest {
         }
     }
 
-    private static void assertShown(Assignment.Item open, Stop project, String... news) {
-        var listed = TASKS.stream().filter(task -> task == open || Stop.of(task.piece()).equals(project)).toList();
-        var verdicts = listed.stream().map(task -> new Verdict(task.piece(), Verdict.titleOf(task.piece()),
-            List.of(new Verdict.Test("a test", task == open ? Verdict.Kind.OPEN : Verdict.Kind.PASSED,
-                List.of("labs/" + task.piece().path() + ":123"), null)))).toList();
-        var solved = listed.stream().filter(task -> task != open).map(Assignment.Item::piece).toList();
-        var found = Findings.of(new Findings.Save(1, List.of(news)),
-                new Assignment(COURSE.ownBrokerLab(project.lab()).file(), project.step(), listed))
-            .with(new QuickResult(new RulesReport(List.of(), verdicts), List.of()))
-            .with(new Outlook(Way.TASK_PENDING, solved, Optional.empty(), false, "")).at(Stage.TESTED);
+    @ParameterizedTest
+    @ValueSource(ints = {12, 24, 50})
+    @DisplayName("keeps its rows through a compile error and a failure, in other heights too, and gives way from its end")
+    void staysInPlace(int height) {
+        for (var task : TASKS) {
+            var failed = tested(task, Stop.of(task.piece()), Verdict.Kind.FAILED);
+            var typo = new Problem(Problem.Kind.DOES_NOT_COMPILE, List.of("labs/A.java:7", "a b", " ^", "why"), "A.java:7: why");
+            var broken = failed.ofNextSave(List.of())
+                .with(new QuickResult(new RulesReport(Optional.of(typo), List.of()), List.of()));
+            var whole = lines(broken, 99).stream().takeWhile(line -> !line.equals(typo.heading())).toList();
+            var bothFit = whole.size() + EXAMPLE.size() + 5 <= height;
 
-        var lines = new TaskScreen(found, Path.of(""), WINDOW).lines("").stream().map(Line::text).toList();
+            assertThat(words(whole)).contains(words(task.text().requirements()), words(task.text().tools()));
+            assertThat(lines(broken, height)).startsWith(first(whole, height - 4));
+            assertThat(words(lines(broken, height))).contains("A.java:7", "why");
+            assertThat(lines(failed, height)).startsWith(first(whole, bothFit ? height : 3));
+            assertThat(words(lines(failed, height))).contains("FAILED", "expected 1, got 2");
+        }
+    }
+
+    @Test
+    @DisplayName("leads to a banner that calls its lab finished only if no earlier lab was jumped over")
+    void banner() {
+        var job = COURSE.ownBrokerLab(32).check();
+        var checks = Stream.of(1, 2, 3, 0).map(step -> new CheckResult("Check", "step" + step, "", "", false, step, step == 0,
+            Status.PASSED, "", null, null, "", List.of(), List.of(), 0, 0)).toList();
+        var found = tested(TASKS.get(2), new Stop(32, 3), Verdict.Kind.PASSED).at(Stage.CHECKED)
+            .with(Checks.of(job, new LabReport(job.lab(), job.judge(), null, checks, 0), Optional.empty()));
+
+        assertThat(words(lines(found.with(new Outlook(Way.OPEN, List.of(), Optional.empty(), true, "")), 24)))
+            .contains("You have finished lab 32", "m moment");
+        assertThat(words(lines(found.with(new Outlook(Way.OPEN, List.of(), Optional.empty(), false, "")), 24)))
+            .contains("own checks pass", "will count as done").doesNotContain("finished");
+    }
+
+    private static String[] first(List<String> lines, int count) {
+        return lines.stream().limit(Math.min(count, lines.size() - 1)).toArray(String[]::new);
+    }
+
+    private static void assertShown(Assignment.Item open, Stop project, Terminal.Said... news) {
+        var found = tested(open, project, Verdict.Kind.OPEN, news);
+        var lines = lines(found, 24);
 
         assertThat(lines).hasSize(24).allMatch(line -> line.length() < 80);
         assertThat(open.text().question()).endsWith("?");
         assertThat(open.text().requirements()).anyMatch(line -> line.startsWith("  * "));
         assertThat(words(lines)).startsWith("Lab " + open.piece().lab() + ", step " + open.piece().step())
-            .containsSubsequence(verdicts.stream().map(Verdict::title).toList())
-            .contains(open.text().question(), words(open.text().requirements()), "Press t");
+            .contains(found.quick().report().verdicts().stream().map(Verdict::title).toList())
+            .contains(open.text().question(), words(open.text().requirements()));
+    }
+
+    private static Findings tested(Assignment.Item open, Stop project, Verdict.Kind kind, Terminal.Said... news) {
+        var listed = TASKS.stream().filter(task -> task == open || Stop.of(task.piece()).equals(project)).toList();
+        var verdicts = listed.stream().map(task -> new Verdict(task.piece(), Verdict.titleOf(task.piece()),
+            List.of(new Verdict.Test("a test", task == open ? kind : Verdict.Kind.PASSED,
+                kind == Verdict.Kind.FAILED ? EXAMPLE : List.of("labs/" + task.piece().path() + ":123"), null)))).toList();
+        var solved = listed.stream().filter(task -> task != open).map(Assignment.Item::piece).toList();
+        return Findings.of(new Findings.Save(1, List.of(news)),
+                new Assignment(COURSE.ownBrokerLab(project.lab()).file(), project.step(), listed, Optional.empty()))
+            .with(new QuickResult(new RulesReport(Optional.empty(), verdicts), List.of()))
+            .with(new Outlook(Way.TASK_PENDING, solved, Optional.empty(), false, "")).at(Stage.TESTED);
+    }
+
+    private static List<String> lines(Findings found, int height) {
+        return new TaskScreen(found, new Window(79, height, true)).lines("").stream().map(Line::text).toList();
     }
 
     private static String words(List<String> lines) {

@@ -11,6 +11,7 @@ import brokerfromscratch.lab.check.InsideRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Requirements;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Path;
@@ -25,12 +26,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The requirements are those of lab 02: two of step 1, and one of step 2. */
 @DisplayName("The screen of lab watch")
-class WatchScreenTest {
+class StepScreenTest {
     private static final Path HOME = Path.of("../../02-segments");
     private static final LabFile LAB = LabFile.read(HOME.resolve("lab.yaml"));
     private static final Window USUAL = new Window(79, 24, false);
     private static final String FIRST = "visit every batch in order";
 
+    private Standing standing;
+    private Path home = HOME;
     private Set<String> holding = Set.of();
     private List<String> differences = List.of();
 
@@ -38,19 +41,17 @@ class WatchScreenTest {
     @DisplayName("begins with the text of the first requirement, and the place to write it")
     void starter() {
         assertThat(after(TODO, TODO, TODO, TODO)).contains("0 of 2", "Next:  your code must " + FIRST, "HeaderScan.java:29")
-            .doesNotContain("expected", "+");
+            .doesNotContain("expected").doesNotContainPattern("(?m)^\\+");
     }
 
     @Test
-    @DisplayName("celebrates the first win without a failure, and only once")
-    void firstWin() {
-        assertThat(after(PASSED, FAILED, FAILED, TODO))
-            .contains("Your code works", "+ " + FIRST, "Next:  your code must return false at an incomplete header")
-            .doesNotContain("Failing", "expected");
-        assertThat(after(PASSED, FAILED, FAILED, TODO)).contains("Failing").doesNotContain("Your code works", FIRST);
-
-        after(FAILED, FAILED, FAILED, TODO);
-        assertThat(after(PASSED, FAILED, FAILED, TODO)).contains("+ " + FIRST).doesNotContain("Your code works");
+    @DisplayName("ticks off a requirement once, and not at all while an example fails")
+    void wins() {
+        assertThat(after(PASSED, FAILED, FAILED, TODO)).doesNotContain(FIRST)
+            .containsSubsequence("Next:  your code must return false at an incomplete header", "Failing", "expected");
+        after(TODO, TODO, TODO, TODO);
+        assertThat(text(report(PASSED, TODO, TODO, TODO), new Window(79, 40, false))).contains("+ " + FIRST);
+        assertThat(text(report(PASSED, TODO, TODO, TODO), new Window(79, 40, false))).doesNotContain(FIRST);
     }
 
     @Test
@@ -63,7 +64,7 @@ class WatchScreenTest {
     @Test
     @DisplayName("marks no requirement while only a random case fails, and shows that case")
     void inDoubt() {
-        assertThat(after(PASSED, PASSED, FAILED, TODO)).contains("must also pass random calls", "expected").doesNotContain("+");
+        assertThat(after(PASSED, PASSED, FAILED, TODO)).contains("the examples pass", "expected").doesNotContain("+ " + FIRST);
     }
 
     @Test
@@ -72,8 +73,9 @@ class WatchScreenTest {
         after(PASSED, PASSED, PASSED, TODO);
         var problem = new Problem(Problem.Kind.DOES_NOT_COMPILE, List.of("Segment.java:8"));
 
-        assertThat(text(new LabReport(LAB, new InsideRun(), problem, List.of(), 0), USUAL))
-            .contains("+ 1  - 2", "does not compile yet", "Segment.java:8");
+        var screen = new StepScreen(standing, USUAL, false);
+        assertThat(text(screen.framed(screen.ofProblem(problem, List.of()), "")))
+            .containsSubsequence("+ 1  - 2", "Step 2", "Next:  your code must", "does not compile yet", "Segment.java:8");
         assertThat(after(PASSED, PASSED, PASSED, PASSED)).contains("Step 2 is green").doesNotContain("Step 1 is green");
     }
 
@@ -81,6 +83,7 @@ class WatchScreenTest {
     @DisplayName("keeps a step green that a run from outside has not reached")
     void notRun() {
         holding = Set.of(Standing.green(1));
+        home = Path.of("../../31-38-own-broker");
         var report = new LabReport(LAB, OutsideRun.complete(), null, report(NOT_RUN, NOT_RUN, NOT_RUN, FAILED).checks(), 0);
 
         assertThat(text(report, USUAL)).contains("+ 1  - 2", "Next check:  title of find-floor.", "message of find-floor");
@@ -105,7 +108,7 @@ class WatchScreenTest {
     @DisplayName("scrolls a page no further than its text")
     void page() {
         var window = new Window(79, 6, false);
-        var page = new Page("Title", List.of("one", "two", "three", "four"), 1);
+        var page = new Page(Page.Kind.READING, "Title", List.of("one", "two", "three", "four"), 1);
 
         assertThat(text(page.lines(window, ""))).contains("more below", "two\nthree");
         assertThat(text(page.turned(9, window).lines(window, ""))).contains("the end", "three\nfour");
@@ -151,9 +154,10 @@ class WatchScreenTest {
     }
 
     private String text(LabReport report, Window window) {
-        var standing = new Standing(report, HOME, holding);
+        standing = new Standing(report, new Requirements(home), holding);
         holding = standing.holding();
-        return text(WatchScreen.lines(standing, differences, "", "", window));
+        var screen = new StepScreen(standing, window, false);
+        return text(screen.framed(screen.ofChecks(differences, List.of(), true), ""));
     }
 
     private static String text(List<Line> lines) {
