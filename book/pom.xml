@@ -195,10 +195,6 @@
             <configuration>
               <skip>${site.skip}</skip>
               <executable>${java.home}/bin/java</executable>
-              <environmentVariables>
-                <!-- The serial collector is faster here. A JVM reads this variable last, so it can undo another choice. -->
-                <_JAVA_OPTIONS>-XX:-UseG1GC -XX:-UseParallelGC -XX:-UseZGC -XX:-UseShenandoahGC -XX:+UseSerialGC</_JAVA_OPTIONS>
-              </environmentVariables>
               <arguments>
                 <!-- a short life: half the time of the default -->
                 <argument>@../.mvn/jvm.config</argument>
