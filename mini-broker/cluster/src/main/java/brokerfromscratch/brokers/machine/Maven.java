@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public record Maven(Path root, String job) {
     private static final boolean WINDOWS = File.separatorChar == '\\';
     private static final int SHOWN_LINES = 12;
+    private static final List<Integer> STOPPED = List.of(130, 137, 143);        // the exit codes of SIGINT, SIGKILL and SIGTERM
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final Pattern ERROR = Pattern.compile("\\[(ERROR|FATAL)]\\s+\\S.*");
     private static final Pattern MANUAL = Pattern.compile("] \\[Help \\d|[Rr]e-run Maven|please read|resume the build| -rf :");
@@ -41,7 +42,7 @@ public record Maven(Path root, String job) {
     }
 
     /**
-     * Runs Maven in the repository's folder, and waits for its end.
+     * Runs Maven in the repository's folder, and waits for its end. If this JVM is stopped first, it ends Maven, too.
      *
      * @param purpose  completes the sentence "Maven could not ..."
      * @param listener receives each line that Maven prints
@@ -51,8 +52,12 @@ public record Maven(Path root, String job) {
         Files.createDirectories(log().getParent());
         try (var copy = new PrintWriter(Files.newBufferedWriter(log()), true)) {
             var maven = start(arguments);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> Processes.kill(maven), "end Maven"));
             maven.inputReader().lines().map(line -> COLOUR.matcher(line).replaceAll("")).forEach(listener.andThen(copy::println));
-            if (maven.onExit().join().exitValue() != 0) {
+            var exitCode = maven.onExit().join().exitValue();
+            if (STOPPED.contains(exitCode)) {
+                throw new BrokerFailure("Maven was stopped before it could " + purpose + ".");
+            } else if (exitCode != 0) {
                 throw new BrokerFailure("Maven could not %s:%n%s%nThe complete output: %s"
                     .formatted(purpose, explanationOf(Files.readString(log())), log()));
             }
