@@ -17,6 +17,8 @@
     <book.update>no</book.update>
     <!-- true in the profiles in which `testkit` has made the Javadoc before -->
     <book.javadoc>false</book.javadoc>
+    <!-- true while `lab book` serves the pages that are ready; see Drafts.java -->
+    <book.drafts>false</book.drafts>
     <site.skip>false</site.skip>
     <!-- the regular tests only read, and no other module is left to use the second core -->
     <forkCount>2</forkCount>
@@ -204,6 +206,7 @@
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-Dfile.encoding=UTF-8</argument>
                 <argument>-Dbook.javadoc=${book.javadoc}</argument>
+                <argument>-Dbook.drafts=${book.drafts}</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>brokerfromscratch.book.Site</argument>

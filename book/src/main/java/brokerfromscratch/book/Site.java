@@ -5,16 +5,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Builds the site: {@code Site ROOT TARGET}. */
 final class Site {
+    /** {@code lab book} shows the lines that begin like this. */
+    private static final String PROGRESS = "[site] ";
+    private static final int PAGES_PER_REPORT = 20;
+
     private final Path root;
     private final Path target;
     private final Problems problems = new Problems();
     private final Problems problemsInCode = new Problems();         // a second thread begins these
+    /** The second thread waits for this, because it would slow down the page that a reader is waiting for. */
+    private final CompletableFuture<Page> firstPage = new CompletableFuture<>();
 
     private Site(Path root, Path target) {
         this.root = root;
@@ -26,12 +33,13 @@ final class Site {
         var target = Path.of(arguments[1]);
         var stamp = Stamp.ofPages(root, "book");
         if (!stamp.isCurrent()) {
+            stamp.delete();
             new Site(root, target).make();
-            stamp.save(List.of(target.resolve("site/index.html").toRealPath()));
         }
         PlaygroundEngine.copyTo(target.resolve("site/theme"), root);         // depends on Maven's profile, not on a source
         addDecks(root, target.resolve("site/slides"));
         addJavadoc(root, target.resolve("site/javadoc"));
+        stamp.save(List.of(target.resolve("site/index.html").toRealPath()));
     }
 
     /** Only some of Maven's profiles make the Javadoc. Without it, its link leads to a page with the command. */
@@ -58,10 +66,11 @@ final class Site {
         var sources = Sources.of(root);
         var pictures = target.resolve("pictures");
         Pictures.copy(sources, pictures);
-        var forCode = CompletableFuture.supplyAsync(() -> colourSolutions(pictures));
+        var forCode = firstPage.thenApplyAsync(ready -> colourSolutions(pictures));
         var manuals = Manuals.read(root);
         try (var press = PageRenderer.forPages(root, pictures, problems)) {
             var printed = printed(press, sources, manuals);
+            System.out.println(PROGRESS + "adding the source files and the search");
             try (var codePress = forCode.join()) {
                 make(sources, manuals, printed, codePress);
             }
@@ -94,60 +103,54 @@ final class Site {
         problems.addAll(problemsInCode.all());
         problems.exitIfAny();
 
-        var site = emptySite();
-        writeBook(book, new Navigation(sources, book, ofManuals.get(0)), site);
-        var navigation = new ManualNavigation(manuals, ofManuals.get(0), files);
-        for (var page : Stream.of(ofManuals, files.folderPages(), code).flatMap(List::stream).toList()) {
-            write(page, navigation.sidebar(page), navigation.wayOn(page), site);
+        var site = target.resolve("site");
+        var writer = new PageWriter(sources, manuals, pages, files, site);
+        writer.startWithTheme();
+        for (var page : Stream.of(pages, files.folderPages(), code).flatMap(List::stream).toList()) {
+            writer.write(page);
         }
         files.copyTo(site);
         Files.writeString(site.resolve("theme/search-index.js"), searchIndex.join());
     }
 
-    /** Returns the folder of the site, with only the theme in it. */
-    private Path emptySite() throws IOException {
-        var site = target.resolve("site");
-        Trees.delete(site);
-        Trees.copy(root.resolve("book/theme"), site.resolve("theme"));
-        Recordings.copyPlayerTo(site.resolve("theme"));
-        Files.copy(root.resolve("book/pictures/picture.css"), site.resolve("theme/picture.css"));
-        return site;
-    }
-
-    /** Returns the pages of the book, then the contents of the manuals, and then the manuals. */
-    private List<Page> printed(PageRenderer press, Sources sources, Manuals manuals) throws IOException {
+    /** Returns the pages of the book, then the contents of the manuals, and then the manuals. None has its text yet. */
+    private List<Page> planned(Sources sources, Manuals manuals) throws IOException {
         var pages = new ArrayList<Page>();
         for (var source : Stream.concat(sources.pages().stream(), Stream.of(Manuals.CONTENTS)).toList()) {
-            pages.add(printed(press, source, Sources.target(source)));
+            pages.add(new Page(source, Sources.target(source), sources.titleOf(source), ""));
         }
         for (var manual : manuals.all()) {
             if (Files.exists(root.resolve(manual.source()))) {                  // if not, Links reports it
-                pages.add(printed(press, manual.source(), manual.target()));
+                pages.add(new Page(manual.source(), manual.target(), manual.name(), ""));
             }
         }
         return pages;
+    }
+
+    /** Returns the pages in the planned order, even if a reader has asked for a later one first. */
+    private List<Page> printed(PageRenderer press, Sources sources, Manuals manuals) throws IOException {
+        var planned = planned(sources, manuals);
+        var drafts = Boolean.getBoolean("book.drafts") ? new Drafts(sources, manuals, planned, target) : null;
+        var printed = new HashMap<Page, Page>();
+        var remaining = new ArrayList<>(planned);
+        while (!remaining.isEmpty()) {
+            var next = drafts == null ? remaining.get(0) : drafts.nextOf(remaining);
+            remaining.remove(next);
+            printed.put(next, printed(press, next.source(), next.target()));
+            if (drafts != null) {
+                drafts.write(printed.get(next));
+            }
+            if (printed.size() == 1 || printed.size() % PAGES_PER_REPORT == 0) {
+                System.out.println(PROGRESS + printed.size() + " of " + planned.size() + " pages");
+            }
+            firstPage.complete(next);
+        }
+        return planned.stream().map(printed::get).toList();
     }
 
     private Page printed(PageRenderer press, Path source, String address) throws IOException {
         var file = root.resolve(source);
         var page = Manuals.isMarkdown(source) ? new Markdown(press::listing).page(Files.readString(file)) : press.page(file);
         return new Page(source, address, Html.text(page.title()), Diagrams.described(page.html(), Sources.written(file)));
-    }
-
-    private void writeBook(List<Page> pages, Navigation navigation, Path site) throws IOException {
-        for (var page : pages) {
-            write(page, navigation.course(page), navigation.wayOn(page), site);
-        }
-    }
-
-    private void write(Page page, String sidebar, String wayOn, Path site) throws IOException {
-        var file = site.resolve(page.target());
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, Files.readString(root.resolve("book/theme/page.html"))
-            .replace("{{title}}", Html.escaped(page.title()))
-            .replace("{{root}}", page.toRoot())
-            .replace("{{course}}", sidebar)
-            .replace("{{way-on}}", wayOn)
-            .replace("{{text}}", Accessibility.corrected(Listings.withColumns(Listings.withPrompts(page.html())))));
     }
 }

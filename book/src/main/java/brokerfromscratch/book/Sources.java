@@ -141,7 +141,8 @@ record Sources(Path root, Course course) {
 
     String titleOf(Path page) {
         try (var lines = Files.lines(root.resolve(page))) {
-            return lines.filter(line -> line.startsWith("= ")).findFirst().orElseThrow().substring("= ".length());
+            return lines.filter(line -> line.startsWith("= ")).findFirst().map(line -> line.substring("= ".length()))
+                .orElse(slashes(page));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

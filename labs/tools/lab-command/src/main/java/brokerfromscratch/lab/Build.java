@@ -60,18 +60,23 @@ public final class Build {
      * @param goal Maven's last phase, and its options
      */
     public void run(String... goal) throws IOException {
-        Files.createDirectories(building.getParent());
-        try (var lock = FileChannel.open(building.resolveSibling("build.lock"), CREATE, WRITE)) {
-            if (lock.tryLock() == null) {
-                say("Another terminal is building. Waiting for it ...");
-                lock.lock();
-            }
+        try (var lock = lock(root, "build")) {
             var stamp = Stamp.ofJars(root);
             if (!stamp.isCurrent()) {
                 build(goal);
                 stamp.save(jars().map(File::toPath).toList());
             }
         }
+    }
+
+    /** Waits until no other terminal holds the lock of this name. Closing the returned channel releases it. */
+    public static FileChannel lock(Path root, String name) throws IOException {
+        var lock = FileChannel.open(Files.createDirectories(root.resolve("target/lab")).resolve(name + ".lock"), CREATE, WRITE);
+        if (lock.tryLock() == null) {
+            say("Another terminal is building. Waiting for it ...");
+            lock.lock();
+        }
+        return lock;
     }
 
     private void build(String... goal) throws IOException {

@@ -72,6 +72,11 @@ public final class Stamp {
         return results.stream().allMatch(Files::isRegularFile) && saved.equals(lines(results));
     }
 
+    /** Call this before a build replaces its results, so that it can't count as complete if it ends halfway. */
+    public void delete() throws IOException {
+        Files.deleteIfExists(file);
+    }
+
     /** Call this after a successful build. */
     public void save(List<Path> results) throws IOException {
         Files.createDirectories(file.getParent());

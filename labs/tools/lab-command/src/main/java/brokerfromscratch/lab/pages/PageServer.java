@@ -14,10 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A web server for the files of one folder, and for the playground. Only this machine can reach it. */
+/**
+ * A web server for the files of one folder, and for the playground. Only this machine can reach it. Until the folder is built, it
+ * serves the drafts that the book's generator writes beside it.
+ */
 final class PageServer implements AutoCloseable {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "css", "text/css; charset=utf-8",
         "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml", "txt", "text/plain; charset=utf-8", "png", "image/png");
@@ -26,7 +31,8 @@ final class PageServer implements AutoCloseable {
     private final Path folder;
     private final HttpHandler playground;
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(8);      // pages are served while a move takes long
+    private final ExecutorService threads = Executors.newCachedThreadPool();      // a request may wait for a move or the build
+    private final CompletableFuture<Void> built = new CompletableFuture<>();
 
     private PageServer(Path folder, HttpHandler playground, HttpServer server) {
         this.folder = folder;
@@ -56,7 +62,7 @@ final class PageServer implements AutoCloseable {
     private static PageServer on(int port, Path folder, HttpHandler playground) throws IOException {
         Ports.listen(port, 1).close();                  // throws if the port is taken, even if HttpServer could bind it
         var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-        var pages = new PageServer(folder.toRealPath(), playground, HttpServer.create(new InetSocketAddress(loopback, port), 0));
+        var pages = new PageServer(folder.normalize(), playground, HttpServer.create(new InetSocketAddress(loopback, port), 0));
         pages.server.createContext("/", pages::answer);
         pages.server.setExecutor(pages.threads);
         pages.server.start();
@@ -67,22 +73,53 @@ final class PageServer implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
 
+    void markBuilt() {
+        built.complete(null);
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var asked = exchange.getRequestURI().getPath();
-            var file = folder.resolve("." + (asked.endsWith("/") ? asked + "index.html" : asked)).normalize();
+            var asked = exchange.getRequestURI().getPath().replaceFirst("/$", "/index.html");
             var headers = exchange.getRequestHeaders();
             if (!GUARD.allows(headers.getFirst("Host"), headers.getFirst("Origin"))) {
                 respond(exchange, 403, "txt", HostGuard.REFUSAL.getBytes(StandardCharsets.UTF_8));
             } else if (asked.endsWith(PlaygroundHandler.FILE)) {
                 playground.handle(exchange);
-            } else if (file.startsWith(folder) && Files.isRegularFile(file)) {
-                respond(exchange, 200, asked.endsWith("/") ? "html" : asked.substring(asked.lastIndexOf('.') + 1),
-                    Files.readAllBytes(file));
+            } else if (built.isDone()) {
+                send(exchange, folder, asked);
             } else {
-                respond(exchange, 404, "txt", ("There is no page " + asked).getBytes(StandardCharsets.UTF_8));
+                answerDuringBuild(exchange, asked);
             }
         }
+    }
+
+    private void answerDuringBuild(HttpExchange exchange, String asked) throws IOException {
+        var drafts = new DraftFolder(folder);
+        if (fileIn(drafts.path(), asked).isPresent()) {
+            send(exchange, drafts.path(), asked);
+        } else if (asked.endsWith(".html")) {
+            drafts.askFor(asked.substring(1));
+            try (var notice = PageServer.class.getResourceAsStream("not-ready.html")) {
+                respond(exchange, 503, "html", notice.readAllBytes());
+            }
+        } else {
+            built.join();                               // a browser wouldn't ask again for a picture or the search's index
+            send(exchange, folder, asked);
+        }
+    }
+
+    private static void send(HttpExchange exchange, Path from, String asked) throws IOException {
+        var file = fileIn(from, asked);
+        if (file.isPresent()) {
+            respond(exchange, 200, asked.substring(asked.lastIndexOf('.') + 1), Files.readAllBytes(file.get()));
+        } else {
+            respond(exchange, 404, "txt", ("There is no page " + asked).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static Optional<Path> fileIn(Path from, String asked) {
+        return Optional.of(from.resolve("." + asked).normalize()).filter(file -> file.startsWith(from))
+            .filter(Files::isRegularFile);
     }
 
     /** @param extension of a file name; it determines the type of the content */
@@ -98,6 +135,7 @@ final class PageServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+        built.cancel(false);
         threads.shutdownNow();
     }
 }

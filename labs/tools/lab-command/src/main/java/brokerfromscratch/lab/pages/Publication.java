@@ -3,6 +3,7 @@ package brokerfromscratch.lab.pages;
 import brokerfromscratch.lab.Repository;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /** The book, its PDF or EPUB, or the slides, and where they are. */
 enum Publication {
@@ -25,6 +26,11 @@ enum Publication {
 
     String module() {
         return module;
+    }
+
+    /** Returns the name of its stamp and its log. */
+    String job() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns what messages call it. */

@@ -36,6 +36,8 @@ abstract class ReadCommand {
         description = "The web server's port (default: 8080, or a free one if that is in use).")
     private Integer port;
 
+    private boolean isShown;
+
     /** @param mine whether the playground's brokers have the reader's classes */
     final void read(Publication reading, String page, boolean mine) throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
@@ -45,8 +47,10 @@ abstract class ReadCommand {
             throw new WrongUse("--mine runs your code while the book is served, so it cannot be combined with --no-serve");
         }
         var code = mine ? LearnerCode.announced(repository, System.out::println) : null;
-        new BookBuild(repository, terminal).print(reading);
-        reportProblems(reading.folder(repository), page, terminal);
+        if (noServe || reading != Publication.BOOK) {       // only the book can be read while it is built
+            new BookBuild(repository, terminal).print(reading);
+            reportProblems(reading.folder(repository), page, terminal);
+        }
         if (noServe) {
             var folder = reading.folder(repository);        // only an address can have an anchor, not a path
             terminal.say("Open in a browser: %s",
@@ -57,7 +61,7 @@ abstract class ReadCommand {
             classPath.add(repository.plainCommandJar());
             try (var playground = mine ? new PlaygroundProcess(List.of(code.folder()), code.names(), classPath)
                     : new PlaygroundProcess(List.of(), List.of(), classPath)) {
-                serve(reading.folder(repository), page, new PlaygroundHandler(playground), terminal);
+                serve(reading, page, new PlaygroundHandler(playground), terminal);
             }
         }
     }
@@ -89,17 +93,30 @@ abstract class ReadCommand {
         reading.results(repository).forEach(file -> terminal.say("The %s: %s", reading.title(), repository.show(file)));
     }
 
-    private void serve(Path folder, String page, PlaygroundHandler playground, Terminal terminal)
+    private void serve(Publication reading, String page, PlaygroundHandler playground, Terminal terminal)
             throws IOException, InterruptedException {
-        try (var server = port == null ? PageServer.preferring(PREFERRED_PORT, folder, playground)
-                : PageServer.at(port, folder, playground)) {
+        var repository = Repository.ofThisCommand();
+        try (var server = port == null ? PageServer.preferring(PREFERRED_PORT, reading.folder(repository), playground)
+                : PageServer.at(port, reading.folder(repository), playground)) {
             var url = server.url() + (page.equals("index.html") ? "" : page);
-            terminal.say("Open in a browser: %s", url);
-            terminal.say("Press Ctrl-C to stop.");
-            if (!noBrowser && terminal.isInteractive()) {
-                DesktopBrowser.open(url);
+            if (reading == Publication.BOOK) {
+                new BookBuild(repository, terminal).print(reading, page.replaceFirst("#.*", ""),
+                    () -> showOnce(url, "You can start reading while the rest is built. Press Ctrl-C to stop.", terminal));
             }
+            server.markBuilt();
+            showOnce(url, "Press Ctrl-C to stop.", terminal);
             new CountDownLatch(1).await();
+        }
+    }
+
+    private void showOnce(String url, String advice, Terminal terminal) {
+        if (isShown) {
+            return;
+        }
+        isShown = true;
+        terminal.say("Open in a browser: %s%n%s", url, advice);
+        if (!noBrowser && terminal.isInteractive()) {
+            DesktopBrowser.open(url);
         }
     }
 

@@ -34,6 +34,7 @@ class PageServerTest {
         Files.writeString(folder.resolve("index.html"), "front");
         Files.writeString(Files.createDirectories(folder.resolve("chapters")).resolve("02.html"), "two");
         server = PageServer.at(0, folder, null);
+        server.markBuilt();
     }
 
     @AfterEach

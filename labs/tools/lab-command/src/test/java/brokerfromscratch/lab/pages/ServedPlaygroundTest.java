@@ -49,6 +49,7 @@ class ServedPlaygroundTest {
         playground = new PlaygroundProcess(List.of(folderOf(Brokers.class)), List.of("InSync", "Eligibility.leader"),
             List.of(folderOf(PlaygroundRunner.class)), Brokers.class.getName(), limitSeconds);
         server = PageServer.at(0, site, new PlaygroundHandler(playground));
+        server.markBuilt();
     }
 
     @AfterEach
