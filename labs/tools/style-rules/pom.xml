@@ -19,7 +19,8 @@
 
   <build>
     <plugins>
-      <!-- Checkstyle is too slow for a plain `mvn verify`. It runs if -pl names this module, and in the long command. -->
+      <!-- Checkstyle is too slow for a plain `mvn verify` at the root, so it is skipped if Maven was started in another folder
+           and without -pl. The long command turns this test off. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -32,8 +33,8 @@
             </goals>
             <configuration>
               <name>checkstyle.skip</name>
-              <value>-pl ${session.request.selectedProjects}</value>
-              <regex>-pl \[]</regex>
+              <value>started here: ${project.executionRoot}, -pl ${session.request.selectedProjects}</value>
+              <regex>started here: false, -pl \[]</regex>
               <replacement>true</replacement>
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>
