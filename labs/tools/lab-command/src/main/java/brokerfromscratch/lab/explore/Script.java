@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.lab.EditorText;
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.pieces.Token;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -22,6 +24,8 @@ import jdk.jshell.tool.JavaShellToolBuilder;
  * Runs a file in JShell as if somebody typed it, and finds out whether a line has failed. JShell's exit code does not tell that.
  */
 record Script(Path file) {
+    /** The script, its tokens and all its output are kept in memory. */
+    private static final int MAX_MEGABYTES = 1;
     /** JShell's own messages begin with a bar. */
     private static final Pattern FAILED = Pattern.compile("(?m)^\\| {2}(Error:|Exception |Unresolved|State engine terminated"
         + "|attempted to |Invalid command|Command: .* is ambiguous|File '|Incomplete input)");
@@ -37,6 +41,7 @@ record Script(Path file) {
         var toMessages = copying(terminal, messages);
         JavaShellToolBuilder.builder()
             .locale(Locale.ROOT)                                    // FAILED knows only the English messages
+            .persistence(new HashMap<>())                           // leaves the user's own history and settings alone
             .in(new ByteArrayInputStream(keys.getBytes(StandardCharsets.UTF_8)), InputStream.nullInputStream())
             .out(toMessages, copying(terminal, echo), terminal)     // the last one gets the output of the snippets
             .err(toMessages)
@@ -55,6 +60,10 @@ record Script(Path file) {
      * tab completes a name, for example. So these become escapes inside a literal, and blanks elsewhere.
      */
     String keys() throws IOException {
+        if (Files.size(file) > MAX_MEGABYTES << 20) {
+            throw new LabException("%s is too large: a script can be at most %d MB. Let it read its data from another file"
+                .formatted(file, MAX_MEGABYTES));
+        }
         var text = EditorText.decoded(Files.readAllBytes(file));
         var literals = Token.allIn(text).stream().filter(token -> token.text().matches("(?s)[\"'].+")).toList();
         var keys = CONTROL_CHARACTER.matcher(text).replaceAll(found -> {

@@ -1,7 +1,9 @@
 package brokerfromscratch.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import brokerfromscratch.lab.LabException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
@@ -9,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.prefs.Preferences;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,21 @@ class ScriptTest {
         assertThat(play("// a comment\nif (true) {\n\nint x = 3;\n")).isFalse();
         assertThat(text()).contains("script.jsh:2: ");
         assertThat(play("/exit (1 -\n1)\nif (true) {\n")).isTrue();
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("can have a line that wouldn't fit into the user's own history")
+    void longLine() throws Exception {
+        assertThat(play("int size = \"" + "x".repeat(Preferences.MAX_VALUE_LENGTH) + "\".length()\n")).isTrue();
+        assertThat(text()).contains("size ==> 8192");
+    }
+
+    @Test
+    @DisplayName("is refused if it is larger than a megabyte")
+    void tooLarge() {
+        assertThatThrownBy(() -> play(" ".repeat((1 << 20) + 1))).isInstanceOf(LabException.class)
+            .hasMessageContaining("at most 1 MB");
     }
 
     @ParameterizedTest
