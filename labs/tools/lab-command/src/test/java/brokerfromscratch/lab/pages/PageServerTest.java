@@ -79,6 +79,40 @@ class PageServerTest {
             .hasMessageContaining("" + taken);
     }
 
+    @Test
+    @DisplayName("shows only drafts during a build, and asks the generator for a page that has none")
+    void duringBuild() throws Exception {
+        restartForBuild();
+
+        assertThat(get("").body()).isEqualTo("draft");
+        assertThat(raw("/chapters/02.html", "Host: localhost")).contains(" 503 ", "isn't ready yet");
+        assertThat(parent.resolve("wanted-page.txt")).hasContent("chapters/02.html");
+        assertThat(raw("/../site/index.html", "Host: localhost")).contains(" 503 ");
+
+        server.markBuilt();
+        assertThat(get("").body()).isEqualTo("front");
+    }
+
+    @Test
+    @DisplayName("answers a request for the search's index when the build is over")
+    void searchWaits() throws Exception {
+        restartForBuild();
+        var request = HttpRequest.newBuilder(URI.create(server.url() + "search-index.js")).build();
+        var response = HttpClient.newHttpClient().sendAsync(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(get("").body()).isEqualTo("draft");
+
+        Files.writeString(folder.resolve("search-index.js"), "index");
+        server.markBuilt();
+
+        assertThat(response.get().body()).isEqualTo("index");
+    }
+
+    private void restartForBuild() throws IOException {
+        server.close();
+        Files.writeString(Files.createDirectories(parent.resolve("drafts")).resolve("index.html"), "draft");
+        server = PageServer.at(0, folder, null);
+    }
+
     private HttpResponse<String> get(String path) throws Exception {
         var request = HttpRequest.newBuilder(URI.create(server.url() + path)).build();
         return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
