@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.author;
 
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.AssignmentTree;
@@ -52,7 +53,7 @@ record CheckSource(String name, int step, boolean isMoment, List<Method> methods
     }
 
     static List<CheckSource> in(String file, String text) {
-        var task = (JavacTask) Compilers.ofThisJdk().getTask(null, null, problem -> {}, List.of("-proc:none"), null,
+        var task = (JavacTask) Jdk.compiler().getTask(null, null, problem -> {}, List.of("-proc:none"), null,
                 List.of(new TextOfSource(file, text)));
         try {
             var unit = task.parse().iterator().next();

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.author;
 
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.marks.Mark;
 import brokerfromscratch.lab.marks.MarkedSource;
 import com.sun.source.tree.ClassTree;
@@ -145,7 +146,7 @@ public final class LessonRules {
     private static LessonRules of(MarkedSource source) {
         var problems = new DiagnosticCollector<JavaFileObject>();
         var text = new TextOfSource(source.file(), String.join("\n", source.lines()) + "\n");
-        var task = (JavacTask) Compilers.ofThisJdk().getTask(null, null, problems, List.of("-proc:none"), null, List.of(text));
+        var task = (JavacTask) Jdk.compiler().getTask(null, null, problems, List.of("-proc:none"), null, List.of(text));
         try {
             var unit = task.parse().iterator().next();
             problems.getDiagnostics().stream().filter(problem -> problem.getKind() == Diagnostic.Kind.ERROR).findFirst()

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.author;
 
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.marks.SignatureText;
 import com.sun.source.tree.CompilationUnitTree;
@@ -71,7 +72,7 @@ final class SignatureList {
             return List.of();
         }
         var problems = new DiagnosticCollector<JavaFileObject>();
-        var compiler = Compilers.ofThisJdk();
+        var compiler = Jdk.compiler();
         try (var files = compiler.getStandardFileManager(problems, Locale.ROOT, StandardCharsets.UTF_8)) {
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, libraries.sources());
             var task = (JavacTask) compiler.getTask(null, files, problems, List.of("-proc:none", "-implicit:none", "-nowarn",

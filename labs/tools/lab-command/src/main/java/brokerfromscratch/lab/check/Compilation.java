@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.SourceInMemory;
 import brokerfromscratch.lab.marks.SourceLimits;
@@ -27,7 +27,6 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
-import javax.tools.ToolProvider;
 
 /**
  * Compiles Java sources, and copies manifests and resources. In the same process, the second compilation takes a tenth of the
@@ -40,11 +39,7 @@ public final class Compilation implements AutoCloseable {
     private final StandardJavaFileManager files;
 
     public Compilation() {
-        compiler = ToolProvider.getSystemJavaCompiler();
-        if (compiler == null) {
-            throw new LabException("this Java installation has no compiler: " + System.getProperty("java.home")
-                + " is a JRE, but a JDK is needed");
-        }
+        compiler = Jdk.compiler();
         files = compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
     }
 

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.check;
 
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.NotJudged;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -68,6 +69,7 @@ public final class RunnerProcess implements AutoCloseable {
 
     /** The same with another main class, which uses a {@link Runner}. */
     public static RunnerProcess start(Class<?> main, LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
+        Jdk.requireCompiler();
         try (var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var password = UUID.randomUUID().toString();
             var temporary = Files.createDirectories(folder.resolve("tmp"));

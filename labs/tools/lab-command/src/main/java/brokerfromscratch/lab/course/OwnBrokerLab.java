@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
@@ -35,7 +36,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 
 /**
  * A lab in which the learner extends a whole program of their own, and its checks judge that from outside. All these labs share
@@ -168,7 +168,7 @@ public final class OwnBrokerLab extends CourseLab {
     /** The same for a failed test that can be repeated with our answers. */
     public synchronized List<String> differences(Path sources, Occasion.Kind kind, int step, String failure,
             Supplier<WithOurAnswers> trial) {
-        if (ToolProvider.getSystemJavaCompiler() == null) {
+        if (!Jdk.hasCompiler()) {
             return List.of();
         }
         try {

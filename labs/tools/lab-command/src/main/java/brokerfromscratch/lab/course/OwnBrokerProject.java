@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import javax.tools.ToolProvider;
 
 /** The project that labs 31 to 38 share, on the disk. What it reads is kept, because that is too slow to repeat. Thread-safe. */
 public final class OwnBrokerProject {
@@ -57,9 +56,6 @@ public final class OwnBrokerProject {
     }
 
     public synchronized OurCode ours() {
-        if (ToolProvider.getSystemJavaCompiler() == null) {
-            throw new LabException("this Java installation has no compiler, so lab can't read your code. Use a JDK");
-        }
         ours = ours == null ? ofOurs(() -> new OurCode(pieces(), solution)) : ours;
         return ours;
     }

@@ -9,6 +9,7 @@ import brokerfromscratch.brokers.machine.Stamp;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.RunningClusters;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -60,14 +60,19 @@ public final class DoctorCommand implements Callable<Integer> {
             return show(List.of(new Finding(Level.FAIL, "folder", "is read-only", "Copy it to a folder of your own.")), terminal);
         }
         terminal.say("Trying a lab, JShell and Maven ...");
-        var findings = new ArrayList<>(
-            List.of(java(Runtime.version().feature()), checks(repository), jshell(repository), maven(repository)));
+        var findings = new ArrayList<>(trials(repository));
         Maven.ownJava().flatMap(DoctorCommand::javaOfMaven).ifPresent(findings::add);
         findings.addAll(
             List.of(offline(repository, ConnectJars.areDownloaded()), disk(freeMb),
                 port(9092, RunningClusters.of(repository).inWords()),
                 proxy(System.getenv(), Path.of(System.getProperty("user.home"), ".m2", "settings.xml"))));
         return show(findings, terminal);
+    }
+
+    /** Without a compiler, nothing else is tried, because it would only fail for the same reason. */
+    static List<Finding> trials(Repository repository) throws IOException {
+        var java = java(Runtime.version().feature());
+        return Jdk.hasCompiler() ? List.of(java, checks(repository), jshell(repository), maven(repository)) : List.of(java);
     }
 
     static int show(List<Finding> findings, Terminal terminal) {
@@ -86,8 +91,11 @@ public final class DoctorCommand implements Callable<Integer> {
 
     static Finding java(int feature) {
         var found = "version %d, %s".formatted(feature, System.getProperty("java.home"));
-        if (feature < OLDEST_JAVA || ToolProvider.getSystemJavaCompiler() == null) {
-            return new Finding(Level.FAIL, "Java", found, "Install a JDK, not a JRE, for example Temurin 25 from adoptium.net.");
+        if (feature < OLDEST_JAVA) {
+            return new Finding(Level.FAIL, "Java", found, Jdk.ADVICE);
+        }
+        if (!Jdk.hasCompiler()) {
+            return new Finding(Level.FAIL, "Java", found + ", is a JRE without a compiler", Jdk.ADVICE);
         }
         return feature <= NEWEST_TESTED_JAVA ? new Finding(Level.OK, "Java", found, "")
             : new Finding(Level.WARN, "Java", found,
@@ -122,11 +130,16 @@ public final class DoctorCommand implements Callable<Integer> {
             ChildProcess.lab(repository, "moment", "02", "--finished"));
     }
 
+    /** Tries both ways to JShell: a session starts the JDK's program, whereas a script runs inside the lab command. */
     private static Finding jshell(Repository repository) throws IOException {
+        if (!Jdk.hasJShell()) {
+            return new Finding(Level.FAIL, "JShell", "is missing, because this Java is a JRE", Jdk.ADVICE);
+        }
+        var program = Processes.run(List.of(Jdk.jshell(), "--version"));
         var script = repository.root().resolve("target/lab/doctor.jsh");
         Folders.write(script, "help()\n");
         return tried(repository, "JShell", "starts, with our commands",
-            ChildProcess.lab(repository, "jshell", "--script", script.toString()));
+            program.exitCode() != 0 ? program : ChildProcess.lab(repository, "jshell", "--script", script.toString()));
     }
 
     /** Looks for the parts that Maven builds or downloads at their first use. */

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
@@ -109,7 +110,7 @@ public final class JShellCommand implements Callable<Integer> {
             requireScript();
             return new Script(script).play(System.out, options) ? 0 : 1;
         }
-        var command = new ArrayList<>(List.of(ChildProcess.jdk("jshell")));
+        var command = new ArrayList<>(List.of(Jdk.jshell()));
         command.addAll(options);
         return ChildProcess.runInteractive(command);
     }

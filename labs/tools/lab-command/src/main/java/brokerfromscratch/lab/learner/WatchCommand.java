@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
@@ -54,6 +55,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Jdk.requireCompiler();
         var context = LearnerContext.ofThisCommand();
         Optional.ofNullable(typed).or(context.progress()::current).filter(any -> command == null)
             .flatMap(name -> ProjectCheck.before(context.lab(name), context)).ifPresent(Mishap::refuse);

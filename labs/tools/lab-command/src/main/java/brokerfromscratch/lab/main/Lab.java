@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.main;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
@@ -123,7 +124,11 @@ final class Lab implements Callable<Integer> {
 
     /** Runs one command. Returns its exit code: 0 done, 1 failed, 2 wrong use, 3 nothing was judged. */
     static int execute(String... arguments) {
-        return commandLine().execute(withHelpLast(arguments));
+        try {
+            return commandLine().execute(withHelpLast(arguments));
+        } catch (NoClassDefFoundError e) {
+            return failed(e);
+        }
     }
 
     /** Turns {@code lab help hint} into {@code lab hint --help}. */
@@ -145,7 +150,7 @@ final class Lab implements Callable<Integer> {
         lab.getSubcommands().get("zookeeper").setStopAtPositional(true);
         lab.setExecutionStrategy(Lab::run);
         lab.setParameterExceptionHandler(Lab::wrongUse);
-        lab.setExecutionExceptionHandler(Lab::failed);
+        lab.setExecutionExceptionHandler((e, commandLine, parsed) -> failed(e));
         return lab;
     }
 
@@ -155,7 +160,9 @@ final class Lab implements Callable<Integer> {
             try {
                 OldToolFolders.removeFrom(Repository.ofThisCommand());
                 ImportCommand.startNewEditions(Repository.ofThisCommand());
-                TaskRoute.followProject(LearnerContext.ofThisCommand());
+                if (Jdk.hasCompiler()) {            // reading the project needs one, but this command may not
+                    TaskRoute.followProject(LearnerContext.ofThisCommand());
+                }
             } catch (IOException | LabException e) {
                 throw new CommandLine.ExecutionException(parsed.commandSpec().commandLine(), e.getMessage(), e);
             }
@@ -222,7 +229,8 @@ final class Lab implements Callable<Integer> {
             .replaceAll("$1 must be a whole number, but it was $2");
     }
 
-    private static int failed(Exception e, CommandLine commandLine, CommandLine.ParseResult parsed) {
+    private static int failed(Throwable thrown) {
+        var e = Jdk.explanationOf(thrown).map(Throwable.class::cast).orElse(thrown);
         if (e instanceof LabException || e instanceof BrokerFailure) {
             System.err.println("lab: " + e.getMessage());
         } else if (e instanceof IOException) {

@@ -4,6 +4,7 @@ import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.Maven;
 import brokerfromscratch.brokers.machine.Stamp;
 import brokerfromscratch.lab.Build;
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
@@ -58,6 +59,7 @@ final class BookBuild {
             build(new Maven(repository.root(), reading.job()), reading, first, showFirst);
         } catch (BrokerFailure e) {
             if (!Files.exists(repository.bundledRepository()) || !Files.exists(reading.frontPage(repository))) {
+                Jdk.requireCompiler();              // a better explanation than Maven's
                 throw e;
             }
             // In a class without Maven or a network, a line that a learner adds to a check must not cost them the book.

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.pieces;
 
+import brokerfromscratch.lab.Jdk;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
@@ -19,7 +20,6 @@ import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 
 /**
  * The text of a Java file with its syntax tree.
@@ -44,7 +44,7 @@ public record ParsedFile(String text, CompilationUnitTree unit, SourcePositions 
         if (texts.isEmpty()) {
             return List.of();
         }
-        var compiler = ToolProvider.getSystemJavaCompiler();
+        var compiler = Jdk.compiler();
         var problems = new DiagnosticCollector<JavaFileObject>();
         var sources = IntStream.range(0, texts.size()).mapToObj(index -> forJavac(index + ".java", texts.get(index))).toList();
         try (var manager = compiler.getStandardFileManager(problems, null, null)) {

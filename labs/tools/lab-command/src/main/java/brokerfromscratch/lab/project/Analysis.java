@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.project;
 
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.pieces.ParsedFile;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
@@ -20,7 +21,6 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
-import javax.tools.ToolProvider;
 
 /** Lets javac check programs in memory. It writes no class files, and runs none of the code. */
 public final class Analysis implements AutoCloseable {
@@ -38,7 +38,7 @@ public final class Analysis implements AutoCloseable {
 
     /** @param classPath the jars that a small broker may use */
     public Analysis(List<Path> classPath) throws IOException {
-        manager = ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, Locale.ROOT, null);
+        manager = Jdk.compiler().getStandardFileManager(null, Locale.ROOT, null);
         manager.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
         manager.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
         manager.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
@@ -59,7 +59,7 @@ public final class Analysis implements AutoCloseable {
         var sources = new ArrayList<JavaFileObject>();
         paths.forEach(path -> sources.add(ParsedFile.forJavac(path, program.get(path))));
         var problems = new DiagnosticCollector<JavaFileObject>();
-        var task = (JavacTask) ToolProvider.getSystemJavaCompiler()
+        var task = (JavacTask) Jdk.compiler()
             .getTask(null, manager, problems, OPTIONS, null, sources);
         var units = new LinkedHashMap<String, CompilationUnitTree>();
         try {

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.publish;
 
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
@@ -25,7 +26,6 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 
 /**
  * Plays one of the book's scripts with the learner's code. A script fails unless each of its sentences is true, and each method
@@ -108,7 +108,7 @@ final class ScriptRecorder {
     static String notingCalls(Path file, List<String> names) throws IOException {
         var type = file.getFileName().toString().replace(".java", "");
         var byPosition = new TreeMap<Long, String>();
-        var compiler = ToolProvider.getSystemJavaCompiler();
+        var compiler = Jdk.compiler();
         try (var files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             var task = (JavacTask) compiler.getTask(null, files, null, null, null, files.getJavaFileObjects(file));
             var unit = task.parse().iterator().next();
