@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -135,6 +136,7 @@ final class Site {
         var remaining = new ArrayList<>(planned);
         while (!remaining.isEmpty()) {
             var next = drafts == null ? remaining.get(0) : drafts.nextOf(remaining);
+            Collections.rotate(remaining, -remaining.indexOf(next));            // the reader will go on from there
             remaining.remove(next);
             printed.put(next, printed(press, next.source(), next.target()));
             if (drafts != null) {
