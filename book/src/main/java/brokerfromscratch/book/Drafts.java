@@ -13,7 +13,7 @@ import java.util.List;
 final class Drafts {
     /** The list of hits is empty only until the search has loaded its index, which is built last. */
     private static final String SEARCH_NOTICE = """
-        #search:focus ~ #found:empty { display: block; padding: 1rem; }
+        #search:focus:not(:placeholder-shown) ~ #found:empty { display: block; padding: 1rem; }
         #found:empty::before { content: "The search will answer as soon as the whole book is built."; }
         """;
 
