@@ -20,7 +20,7 @@
   <build>
     <plugins>
       <!-- Checkstyle is too slow for a plain `mvn verify` at the root, so it is skipped if Maven was started in another folder
-           and without -pl. The long command turns this test off. -->
+           and without -pl. The long command never skips it. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
