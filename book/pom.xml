@@ -17,6 +17,8 @@
     <book.update>no</book.update>
     <!-- true in the profiles in which `testkit` has made the Javadoc before -->
     <book.javadoc>false</book.javadoc>
+    <!-- true while `lab book` serves the pages that are ready; see Drafts.java -->
+    <book.drafts>false</book.drafts>
     <site.skip>false</site.skip>
     <!-- the regular tests only read, and no other module is left to use the second core -->
     <forkCount>2</forkCount>
@@ -195,10 +197,6 @@
             <configuration>
               <skip>${site.skip}</skip>
               <executable>${java.home}/bin/java</executable>
-              <environmentVariables>
-                <!-- The serial collector is faster here. A JVM reads this variable last, so it can undo another choice. -->
-                <_JAVA_OPTIONS>-XX:-UseG1GC -XX:-UseParallelGC -XX:-UseZGC -XX:-UseShenandoahGC -XX:+UseSerialGC</_JAVA_OPTIONS>
-              </environmentVariables>
               <arguments>
                 <!-- a short life: half the time of the default -->
                 <argument>@../.mvn/jvm.config</argument>
@@ -208,6 +206,7 @@
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-Dfile.encoding=UTF-8</argument>
                 <argument>-Dbook.javadoc=${book.javadoc}</argument>
+                <argument>-Dbook.drafts=${book.drafts}</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>brokerfromscratch.book.Site</argument>

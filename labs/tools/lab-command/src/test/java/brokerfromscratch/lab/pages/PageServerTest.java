@@ -34,6 +34,7 @@ class PageServerTest {
         Files.writeString(folder.resolve("index.html"), "front");
         Files.writeString(Files.createDirectories(folder.resolve("chapters")).resolve("02.html"), "two");
         server = PageServer.at(0, folder, null);
+        server.markBuilt();
     }
 
     @AfterEach
@@ -76,6 +77,40 @@ class PageServerTest {
         }
         assertThatThrownBy(() -> PageServer.at(taken, folder, null)).isInstanceOf(LabException.class)
             .hasMessageContaining("" + taken);
+    }
+
+    @Test
+    @DisplayName("shows only drafts during a build, and asks the generator for a page that has none")
+    void duringBuild() throws Exception {
+        restartForBuild();
+
+        assertThat(get("").body()).isEqualTo("draft");
+        assertThat(raw("/chapters/02.html", "Host: localhost")).contains(" 503 ", "isn't ready yet");
+        assertThat(parent.resolve("wanted-page.txt")).hasContent("chapters/02.html");
+        assertThat(raw("/../site/index.html", "Host: localhost")).contains(" 503 ");
+
+        server.markBuilt();
+        assertThat(get("").body()).isEqualTo("front");
+    }
+
+    @Test
+    @DisplayName("answers a request for the search's index when the build is over")
+    void searchWaits() throws Exception {
+        restartForBuild();
+        var request = HttpRequest.newBuilder(URI.create(server.url() + "search-index.js")).build();
+        var response = HttpClient.newHttpClient().sendAsync(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(get("").body()).isEqualTo("draft");
+
+        Files.writeString(folder.resolve("search-index.js"), "index");
+        server.markBuilt();
+
+        assertThat(response.get().body()).isEqualTo("index");
+    }
+
+    private void restartForBuild() throws IOException {
+        server.close();
+        Files.writeString(Files.createDirectories(parent.resolve("drafts")).resolve("index.html"), "draft");
+        server = PageServer.at(0, folder, null);
     }
 
     private HttpResponse<String> get(String path) throws Exception {
