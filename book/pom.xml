@@ -456,6 +456,7 @@
         <book.javadoc>true</book.javadoc>
         <forkCount>1</forkCount>
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
+          labs/tools/lab-command/src/main/resources/brokerfromscratch/lab/pages/not-ready.js
           labs/tools/web-console/src/main/resources/page/queues.js
           labs/tools/web-console/src/main/resources/page/graphs.js
           book/theme/engine.js

@@ -85,6 +85,8 @@ final class PageServer implements AutoCloseable {
                 respond(exchange, 403, "txt", HostGuard.REFUSAL.getBytes(StandardCharsets.UTF_8));
             } else if (asked.endsWith(PlaygroundHandler.FILE)) {
                 playground.handle(exchange);
+            } else if (asked.equals("/not-ready.js")) {
+                sendNotice(exchange, 200, "js");
             } else if (built.isDone()) {
                 send(exchange, folder, asked);
             } else {
@@ -99,12 +101,16 @@ final class PageServer implements AutoCloseable {
             send(exchange, drafts.path(), asked);
         } else if (asked.endsWith(".html")) {
             drafts.askFor(asked.substring(1));
-            try (var notice = PageServer.class.getResourceAsStream("not-ready.html")) {
-                respond(exchange, 503, "html", notice.readAllBytes());
-            }
+            sendNotice(exchange, 503, "html");
         } else {
             built.join();                               // a browser wouldn't ask again for a picture or the search's index
             send(exchange, folder, asked);
+        }
+    }
+
+    private static void sendNotice(HttpExchange exchange, int status, String extension) throws IOException {
+        try (var notice = PageServer.class.getResourceAsStream("not-ready." + extension)) {
+            respond(exchange, status, extension, notice.readAllBytes());
         }
     }
 
