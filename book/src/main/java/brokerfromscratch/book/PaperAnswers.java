@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.lab.marks.RulesFold;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -12,7 +13,7 @@ final class PaperAnswers {
     private static final Pattern TASK =
         Pattern.compile("(?ms)(?<box>" + BOX + ")(?:" + FOLD.formatted("hint") + ")?" + FOLD.formatted("answer"));
     private static final Pattern STEP = Pattern.compile("(?ms)^// tag::step-\\d+\\[].*?^=+ (\\V+)$.*?^// end::step-\\d+\\[]");
-    private static final Pattern ANY_FOLD = Pattern.compile("(?ms)^\\[%collapsible(\\.rules)?]\\R\\.(\\V+)\\R====$(.*?)^====$");
+    private static final Pattern ANY_FOLD = Pattern.compile("(?ms)^\\[%collapsible\\V*\\R\\.(\\V+)\\R====$(.*?)^====$");
     private static final Pattern GUIDED_WAY =
         Pattern.compile("(?ms)^\\[%collapsible(?:%open)?\\.guided]\\R\\.(\\V+)\\R=====$(.*?)^=====$");
     private static final String AT_THE_END = " at the end of this chapter.";
@@ -81,16 +82,16 @@ final class PaperAnswers {
 
     /** The answers to such a step's questions move with its rules, because they discuss them. */
     private String moveRules(Matcher step) {
-        if (!step.group().contains("[%collapsible.rules]")) {
+        if (!RulesFold.isIn(step.group())) {
             return step.group();
         }
         answers.append(heading(step.group(1)));
         return replaced(ANY_FOLD, step.group(), fold -> {
-            var isRules = fold.group(1) != null;
-            var question = isRules ? "" : "*" + fold.group(2) + "*";
-            answers.append('\n').append(question).append('\n').append(fold.group(3));
+            var isRules = RulesFold.isIn(fold.group());
+            var question = isRules ? "" : "*" + fold.group(1) + "*";
+            answers.append('\n').append(question).append('\n').append(fold.group(2));
             return "%s\nYou'll find <<our-answers,%s>>%s"
-                .formatted(question, isRules ? fold.group(2).replaceFirst("^The ", "the ") : "our answer", AT_THE_END);
+                .formatted(question, isRules ? fold.group(1).replaceFirst("^The ", "the ") : "our answer", AT_THE_END);
         });
     }
 
