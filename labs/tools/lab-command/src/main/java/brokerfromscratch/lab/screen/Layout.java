@@ -53,11 +53,16 @@ record Layout(Window window, List<Line> task, int room) {
             window.text(Tone.BAD, problem.inShort()));
     }
 
-    /** A long example is shortened before the task's first rows are, as long as it keeps two thirds of the room. */
-    List<Line> withFailure(List<Line> heading, Failure failure, List<String> differences) {
-        var left = Math.max(spare(), Math.min(mostForVerdict(), room * 2 / 3 + 1)) - heading.size();
-        var compared = differences(differences, left / 2);
-        return with(Line.joined(heading, failure.in(left - compared.size()), compared));
+    /**
+     * A long example is shortened before the task is, as long as it keeps two thirds of the room.
+     *
+     * @param passed what has gone well. It's left out if it would crowd out the failure
+     */
+    List<Line> withFailure(List<Line> passed, List<Line> heading, Failure failure, List<String> differences) {
+        var rows = Math.max(spare(), Math.min(mostForVerdict(), room * 2 / 3 + 1));
+        var above = passed.size() <= rows / 4 ? Line.joined(passed, heading) : heading;
+        var compared = differences(differences, (rows - above.size()) / 2);
+        return with(Line.joined(above, failure.in(rows - above.size() - compared.size()), compared));
     }
 
     List<Line> withoutVerdict(List<String> why) {

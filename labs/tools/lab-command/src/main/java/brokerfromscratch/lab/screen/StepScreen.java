@@ -112,19 +112,20 @@ public record StepScreen(Standing standing, Window window, boolean offersMoment)
         var title = page.showsTitleOf(check) ? ": " + check.title() : "";
         var rule = page.words(check.broken()).filter(any -> isFolded && page.showsRuleOf(check))
             .map("Your code must %s."::formatted).stream().toList();
-        var heading = Line.joined(greenSteps(), window.text(Tone.PLAIN, offers),
+        var heading = Line.joined(
             window.text(Tone.BAD, "Failing check:  " + check.name() + title + (isFolded ? "  (f unfolds the rules)" : "")),
             window.indented(rule));
         var shown = report().isFromOutside() ? check : check.printing(outputFor(check), 0);
-        return layout().withFailure(heading, new Failure(shown, report().isFromOutside(), window.width()), differences);
+        return layout().withFailure(Line.joined(greenSteps(), window.text(Tone.PLAIN, offers)), heading,
+            new Failure(shown, report().isFromOutside(), window.width()), differences);
     }
 
     private List<Line> unwritten(CheckResult check) {
         var place = check.where().stream().findFirst().or(() -> standing.step().map(LabFile.Step::file)).orElse("");
         var todo = Line.joined(window.indented(List.of("to write   " + check.message(), "open       " + place)),
             Failure.printed(report().isFromOutside() ? List.of() : outputFor(check), window.width(), window.room(keys()) / 3));
-        var advice = window.text(Tone.FAINT, standing.page().isFolded(check.must())
-            ? "Press s to read the step and work out its rules, or f to unfold them."
+        var advice = window.text(Tone.FAINT, standing.page().promiseOf(check.step()).isPresent()
+            ? "Press s for the step's situation, or f to unfold its worked answer."
             : "Press s to read the step, or c for the background in the chapter.");
         return layout().with(Line.joined(greenSteps(), unfoldedRules(), metRequirements(), todo, advice),
             Line.joined(greenSteps(), todo));

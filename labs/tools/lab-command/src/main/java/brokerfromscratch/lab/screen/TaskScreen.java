@@ -52,7 +52,7 @@ public record TaskScreen(Findings found, Window window) {
         if (failed.isPresent()) {
             var heading = window.text(Tone.BAD, "Failing check:  " + failed.get().name() + ": " + failed.get().title());
             var offers = window.text(Tone.PLAIN, status().offers());
-            return layout.withFailure(Line.joined(inOneParagraph(found.assignment().tasks()), offers, heading),
+            return layout.withFailure(Line.joined(inOneParagraph(found.assignment().tasks()), offers), heading,
                 new Failure(failed.get(), true, window.width()), found.remarks());
         }
         return quickTests(layout);
