@@ -135,6 +135,8 @@ public final class WatchCommand implements Callable<Integer> {
             try (var session = new WatchSession(project, workers, pipe)) {
                 session.judgeFiles(opening);
                 return loop(session, workers, screen, isNew && !project.isTaskByTask() ? 'c' : FullScreen.NONE);
+            } catch (LinkageError e) {
+                throw WatchWorkers.afterRebuild(e);
             } finally {
                 Optional.ofNullable(screen).ifPresent(FullScreen::close);       // the workers may need a moment
                 workers.finish();

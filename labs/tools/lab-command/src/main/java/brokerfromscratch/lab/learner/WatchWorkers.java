@@ -45,8 +45,13 @@ final class WatchWorkers implements SaveJudge.Tools {
         } catch (RuntimeException e) {
             failure = e;
         } catch (LinkageError e) {
-            failure = new LabException("a build has replaced this command's classes, so start it again (" + e + ")", e);
+            failure = afterRebuild(e);
         }
+    }
+
+    /** After an update, the next command rebuilds our jar, and this process can't load any more classes from it. */
+    static LabException afterRebuild(LinkageError cause) {
+        return new LabException("a build has replaced this command's classes, so start it again (" + cause + ")", cause);
     }
 
     /** Throws what either thread has thrown, so that the command ends with its message. */
