@@ -109,7 +109,8 @@ public record StepScreen(Standing standing, Window window, boolean offersMoment)
     private List<Line> failure(CheckResult check, List<String> differences, List<String> offers) {
         var page = standing.page();
         var isFolded = page.isFolded(check.broken());
-        var title = page.showsTitleOf(check) ? ": " + check.title() : "";
+        var isTitleAbove = report().isFromOutside() && standing.step().isPresent();
+        var title = page.showsTitleOf(check) && !isTitleAbove ? ": " + check.title() : "";
         var rule = page.words(check.broken()).filter(any -> isFolded && page.showsRuleOf(check))
             .map("Your code must %s."::formatted).stream().toList();
         var heading = Line.joined(
