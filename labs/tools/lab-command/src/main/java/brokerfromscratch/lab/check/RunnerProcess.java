@@ -137,18 +137,21 @@ public final class RunnerProcess implements AutoCloseable {
         return files;
     }
 
-    /** Ask this before each new run, because anything can happen to a process that waits for the next save. */
+    /** Returns true if the process is alive and its files are unchanged. Either can change between two runs. */
     public boolean isUsable() {
         return process.isAlive() && files.areIntact();
     }
 
-    /** Call this before blaming the learner for a failure. It throws {@link NotJudged} if no code could have passed. */
+    /** Throws {@link NotJudged} if its files have changed or the disk is full. Call it before reporting a failure. */
     public void requireFairRun() {
         files.requireIntact();
         RunFiles.requireRoomIn(temporary);
     }
 
-    /** Call this after {@link #lastWords}. The learner's code can exit with the same codes, but then it does so again. */
+    /**
+     * Returns true if the process has exited with a signal's code. The learner's code can use the same codes, so repeat the test
+     * to tell them apart. Call {@link #lastWords} first, which waits for the exit.
+     */
     public boolean seemsKilled() {
         return !process.isAlive() && KILLED.contains(process.exitValue());
     }
