@@ -89,7 +89,7 @@ class RecommendedCourseCheck {
 
     @Test
     @Tag("long")
-    @EnabledOnOs({OS.LINUX, OS.MAC})
+    @EnabledOnOs(value = {OS.LINUX, OS.MAC}, disabledReason = "it needs a pseudo-terminal")
     @DisplayName("watch at a terminal shows a compile error, a failure and a pass, goes on with n, and leaves no process after q")
     void atTerminal() throws IOException {
         start();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Maven is a script that writes one draft, and then waits until the test sends it an exit code through a named pipe. */
 @Tag("long")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it uses a shell script and a named pipe")
 @DisplayName("lab book, during a build")
 class BookBuildTest {
     private static final String MAVEN = """
