@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>15-SNAPSHOT</version>
+          <version>16-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
