@@ -1,10 +1,13 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.EditorText;
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.PackageLine;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.MarkedSource;
 import brokerfromscratch.lab.marks.OpenTodo;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,12 +48,21 @@ final class LearnerFiles {
     static LearnerFiles of(LayerLab lab, Path sources, IntPredicate isLearners) {
         var files = new LearnerFiles(lab, sources);
         for (var file : MarkedLayer.sourceFiles(files.sources())) {
-            files.texts.put(file, MarkedLayer.text(file));
+            files.texts.put(file, asSaved(file));
         }
         for (var marks : lab.layer().sources()) {
             files.complete(marks, isLearners);
         }
         return files;
+    }
+
+    /** Accepts any editor's encoding, so that one such file doesn't stop a command that runs the code of several labs. */
+    private static String asSaved(Path file) {
+        try {
+            return EditorText.decoded(Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new LabException("cannot read " + file + ": " + e, e);
+        }
     }
 
     /**
