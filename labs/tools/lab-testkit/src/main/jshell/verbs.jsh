@@ -3,6 +3,7 @@ import brokerfromscratch.testkit.shell.*
 import java.nio.ByteBuffer
 import java.nio.file.*
 import java.time.Duration
+import java.time.Instant
 import java.util.*
 import java.util.stream.*
 import minibroker.record.*

@@ -202,12 +202,18 @@ public final class LearnerCode {
     }
 
     /** Names the learner's classes and methods, lab by lab, and the files that could not be used. */
-    public List<String> inWords() {
+    public List<String> byLab() {
         var lines = new ArrayList<String>();
         for (var lab : labs) {
             lines.add("Yours in %s: %s".formatted(lab.lab().folder(), lab.hasAny() ? String.join(", ", lab.names()) : "nothing"));
             lines.addAll(lab.problems());
         }
+        return lines;
+    }
+
+    /** Returns {@link #byLab}, and a last line on all other code. */
+    public List<String> inWords() {
+        var lines = new ArrayList<>(byLab());
         lines.add(!labs.isEmpty() ? "Everything else is the finished code."
             : greenOwnBrokerLab().isPresent() ? "Your green steps are in the small broker, so this runs only the finished code."
             : hasGreenManifest() ? "Your green steps are in a manifest, which no broker runs, so everything is the finished code."

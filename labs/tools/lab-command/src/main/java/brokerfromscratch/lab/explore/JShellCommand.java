@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,11 +30,15 @@ import picocli.CommandLine.Parameters;
         + "help() lists them all.",
     "With a lab number, it uses your code as soon as it compiles, even while a step is red.",
     "With a lab from 31 to 38, it starts an empty small broker built from your code, and the commands connect to it. "
-        + "It also has your word count from lab 12.",
+        + "It also has your Kafka Streams programs from labs 12 and 23, and says whose code runs.",
     "Use --script to run a file. A pipe works, too, but JShell then drops an unfinished last line without an error."})
 public final class JShellCommand implements Callable<Integer> {
     private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
-    private static final String WORD_COUNT = "12";
+    private static final String OWN_COMMANDS = "commands.jsh";
+    /** The labs whose programs can run on the small broker. The second one uses a class of the first. */
+    private static final List<String> STREAMS_LABS = List.of("12", "23");
+    /** The chapters of those labs send their readers to this lab's shell. */
+    private static final String COMPLETE_BROKER = "38";
 
     @Parameters(arity = "0..1", paramLabel = "NN",
         description = "A lab number, for example 02 (default: only finished layers).")
@@ -70,7 +75,11 @@ public final class JShellCommand implements Callable<Integer> {
             Stream.of(lab.home().resolve("target/lab/checks"), lab.home().resolve("target/test-classes"))
                 .filter(Files::isDirectory).findFirst().ifPresent(classPath::add);
         }
-        return open(repository, options(classPath, startup(repository, lab, work)));
+        var startup = startup(repository, Stream.ofNullable(lab).toList(), work);
+        if (lab != null && Files.exists(lab.home().resolve(OWN_COMMANDS))) {
+            startup.add(lab.home().resolve(OWN_COMMANDS));
+        }
+        return open(repository, options(classPath, startup));
     }
 
     /** Each session has its own classes, so that a second one can compile while the first still runs. */
@@ -78,8 +87,11 @@ public final class JShellCommand implements Callable<Integer> {
         var repository = choice.repository();
         var work = Files.createTempDirectory(Files.createDirectories(repository.root().resolve("target/lab")), "jshell-own-");
         try {
-            var wordCount = Course.of(repository).lab(WORD_COUNT).layerFor("jshell");
-            var options = options(classPathWith(wordCount, work), startup(repository, wordCount, work));
+            var course = Course.of(repository);
+            var programs = STREAMS_LABS.stream().map(lab -> course.lab(lab).layerFor("jshell")).toList();
+            var classPath = new ArrayList<>(finished ? List.of() : learnersClasses(programs, choice.lab(), work));
+            classPath.addAll(Layers.classPath(repository));
+            var options = options(classPath, startup(repository, programs, work));
             choice.sources().ifPresent(sources -> options.addAll(
                 List.of("-R-Dlab.own.sources=" + sources.folder(), "-R-Dlab.own.checksum=" + sources.checksum())));
             options.addAll(List.of("-R-Dlab.own.classpath=" + choice.compile(work), "-R-Dlab.own.brokers=" + choice.nodes(),
@@ -91,17 +103,24 @@ public final class JShellCommand implements Callable<Integer> {
         }
     }
 
-    /** Puts the learner's word count first, if they have written any of it, so that it can run on their own broker. */
-    private List<Path> classPathWith(LayerLab wordCount, Path work) {
-        if (finished || !wordCount.exists()) {
-            return Layers.classPath(wordCount.repository());
+    /** Compiles each lab by itself, so that a fault in one can't affect the other, and says whose code runs. */
+    private static List<Path> learnersClasses(List<LayerLab> programs, OwnBrokerLab broker, Path work) {
+        var folders = new ArrayList<Path>();
+        var lines = new ArrayList<String>();
+        var isUntouched = true;
+        for (var lab : programs.stream().filter(LayerLab::exists).toList()) {
+            var mine = LearnerCode.ofCopy(lab, lab.sourceRoot(), step -> true, work.resolve(lab.folder()));
+            if (mine.hasAny()) {
+                folders.add(mine.folder());
+            }
+            lines.addAll(mine.byLab());
+            isUntouched &= !mine.hasAny() && mine.problems().isEmpty();
         }
-        var mine = LearnerCode.ofCopy(wordCount, wordCount.sourceRoot(), step -> true, work.resolve("word-count"));
-        mine.problems().forEach(line -> Terminal.ofThisProcess().say("%s", line));
-        if (mine.hasAny()) {
-            Terminal.ofThisProcess().say("Yours in %s: %s", wordCount.folder(), String.join(", ", mine.names()));
+        if (!isUntouched || broker.lab().equals(COMPLETE_BROKER)) {
+            lines.add("The rest of %s is the finished code.".formatted(Course.inWords(STREAMS_LABS)));
+            lines.forEach(line -> Terminal.ofThisProcess().say("%s", line));
         }
-        return mine.classPath();
+        return folders;
     }
 
     private int open(Repository repository, List<String> options) throws Exception {
@@ -130,16 +149,12 @@ public final class JShellCommand implements Callable<Integer> {
         return mine.classPath();
     }
 
-    private static List<Path> startup(Repository repository, LayerLab lab, Path work) throws IOException {
+    private static List<Path> startup(Repository repository, List<LayerLab> labs, Path work) throws IOException {
         var startup = new ArrayList<>(List.of(repository.root().resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh")));
-        if (lab != null) {
-            Files.createDirectories(work);
-            startup.add(Files.writeString(work.resolve("lab.jsh"),
-                "import " + lab.packageName() + ".*\nimport brokerfromscratch.testkit.random.RandomCalls\n"));
-            var own = lab.home().resolve("commands.jsh");          // a lab may have commands of its own
-            if (Files.exists(own)) {
-                startup.add(own);
-            }
+        if (!labs.isEmpty()) {
+            var imports = labs.stream().map(lab -> "import " + lab.packageName() + ".*\n").collect(Collectors.joining());
+            startup.add(Files.writeString(Files.createDirectories(work).resolve("lab.jsh"),
+                imports + "import brokerfromscratch.testkit.random.RandomCalls\n"));
         }
         return startup;
     }
