@@ -24,6 +24,7 @@ record Sources(Path root, Course course) {
     /** The pages that follow the small broker's last chapter. All but {@link #ON_KUBERNETES} also have a place in volume 2. */
     static final List<Subject> AFTER_THE_EXAM = List.of(
         new Subject("stream processing", Path.of("book", "chapters", "12-word-count.adoc")),
+        new Subject("windows and joins", Path.of("book", "chapters", "23-tables-and-windows.adoc")),
         new Subject("high availability", Path.of("book", "chapters", "19-high-availability.adoc")),
         new Subject("Kubernetes", ON_KUBERNETES),
         new Subject("the Kubernetes lab", KUBERNETES_LAB),

@@ -196,7 +196,7 @@ class PrintedTest {
 
     /**
      * On Windows, a test can only kill a command, so there a page ends before the first one that needs Ctrl-C.
-     * {@link WordCountOnOwnBrokerTest} runs the blocks with {@code %own}.
+     * {@link StreamsOnOwnBrokerTest} runs the blocks with {@code %own}.
      */
     private static List<Block> blocks(Path page, Block.Kind kind) throws IOException {
         return Block.in(ROOT, page).stream().filter(block -> block.kind() == kind && !block.has("own"))

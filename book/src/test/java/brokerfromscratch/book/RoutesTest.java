@@ -78,12 +78,13 @@ class RoutesTest {
     @Test
     @DisplayName("lead on after the exam in one order: in chapter 38's ending, in its signpost, and from page to page")
     void afterTheExam() throws IOException {
-        var pages = List.of("12-word-count.adoc", "19-high-availability.adoc", "own-broker-on-kubernetes.adoc",
-            "26-kubernetes.adoc", "production-cluster.adoc", "03-partition-log.adoc", "11-compaction.adoc", "13-replication.adoc",
-            "14-leader-epochs.adoc", "15-controller.adoc", "21-transactions.adoc", "22-read-committed.adoc");
+        var pages = List.of("12-word-count.adoc", "23-tables-and-windows.adoc", "19-high-availability.adoc",
+            "own-broker-on-kubernetes.adoc", "26-kubernetes.adoc", "production-cluster.adoc", "03-partition-log.adoc",
+            "11-compaction.adoc", "13-replication.adoc", "14-leader-epochs.adoc", "15-controller.adoc", "21-transactions.adoc",
+            "22-read-committed.adoc");
 
         assertThat(section("outline.adoc", "Volume 1. Build a broker")).containsSubsequence(pages);
-        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages.subList(0, 5))
+        assertThat(page("chapters/38-own-failures.adoc").split("\\[#after-the-exam]")[1]).containsSubsequence(pages.subList(0, 6))
             .contains("outline.adoc#after-volume-1");
         assertThat(signposts("38-own-failures.adoc")).contains(pages.get(0)).doesNotContain(pages.get(1));
         for (int i = 1; i < pages.size(); i++) {
@@ -109,9 +110,9 @@ class RoutesTest {
     @DisplayName("have the same order after the exam as volume 1's links to the next page, and as its PDF")
     void volume1(@TempDir Path work) throws IOException {
         var sources = Sources.of(ROOT);
-        var pages = Stream.of("chapters/38-own-failures", "chapters/12-word-count", "chapters/19-high-availability",
-            "own-broker-on-kubernetes", "chapters/26-kubernetes", "production-cluster", "parts/viii-questions")
-            .map(name -> "book/" + name + ".adoc").toList();
+        var pages = Stream.of("chapters/38-own-failures", "chapters/12-word-count", "chapters/23-tables-and-windows",
+            "chapters/19-high-availability", "own-broker-on-kubernetes", "chapters/26-kubernetes", "production-cluster",
+            "parts/viii-questions").map(name -> "book/" + name + ".adoc").toList();
 
         for (int i = 1; i < pages.size(); i++) {
             assertThat(sources.after(Path.of(pages.get(i - 1))).get(0).page()).isEqualTo(Path.of(pages.get(i)));
@@ -124,8 +125,9 @@ class RoutesTest {
     @DisplayName("put a chapter of both volumes into the EPUB's first, and a pointer into its second")
     void epub() throws IOException {
         assertThat(new Manuscript(Sources.of(ROOT), Volume.ALL).wholeBook()).containsOnlyOnce("12-word-count.adoc")
-            .containsSubsequence("38-own-failures.adoc", "12-word-count.adoc", "19-high-availability.adoc", "26-kubernetes.adoc",
-                "= Volume 2", "11-compaction.adoc", "<<p-12-word-count,in volume 1>>");
+            .containsSubsequence("38-own-failures.adoc", "12-word-count.adoc", "23-tables-and-windows.adoc",
+                "19-high-availability.adoc", "26-kubernetes.adoc", "= Volume 2", "11-compaction.adoc",
+                "<<p-12-word-count,in volume 1>>", "<<p-23-tables-and-windows,in volume 1>>", "41-everyday-streams.adoc");
     }
 
     @Test
@@ -138,7 +140,8 @@ class RoutesTest {
         assertThat(sources.after(Sources.PRODUCTION_CLUSTER))
             .endsWith(new Sources.Neighbour("Next in volume 2", kubernetes.resolveSibling("27-security.adoc")));
         assertThat(new Manuscript(sources, Volume.LARGE).wholeBook()).containsOnlyOnce("production-cluster.adoc")
-            .containsSubsequence("26-kubernetes.adoc", "production-cluster.adoc", "27-security.adoc");
+            .containsSubsequence("vi-opening.adoc", "23-tables-and-windows.adoc", "41-everyday-streams.adoc",
+                "26-kubernetes.adoc", "production-cluster.adoc", "27-security.adoc");
     }
 
     @Test

@@ -181,6 +181,7 @@ public final class Course {
     /** Returns the lab to start when none is in progress. The small broker follows a route. */
     public String recommended(Progress progress) {
         var onRoute = route(progress).flatMap(route -> firstOpen(route.labs(), "", progress).or(() -> afterRoute(progress))
+            .or(() -> firstOpen(Route.labsOf(route.offersAhead(progress)), "", progress))
             .or(() -> firstOpen(route.laterLabs(), "", progress)));
         return onRoute.or(() -> firstOpen(numbers(labs()), "", progress)).orElse(FIRST_LAB);
     }

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.check.ExamRun;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +65,25 @@ public record Route(String name, String title, List<String> labs, Map<String, St
 
     /** Returns the labs that it offers after its end. They don't count towards finishing it. */
     public List<String> laterLabs() {
-        return then.stream().flatMap(offer -> offer.lab().stream()).toList();
+        return labsOf(then);
+    }
+
+    static List<String> labsOf(List<Offer> offers) {
+        return offers.stream().flatMap(offer -> offer.lab().stream()).toList();
+    }
+
+    /** Returns its offers from the learner's place onwards. It is empty unless that place is one of the {@link #laterLabs}. */
+    List<Offer> offersAhead(Progress progress) {
+        var inProgress = progress.current().filter(laterLabs()::contains).filter(lab -> !progress.lab(lab).isFinished());
+        return inProgress.or(() -> begunLast(progress))
+            .map(place -> then.stream().dropWhile(offer -> !offer.lab().equals(Optional.of(place))).toList()).orElse(List.of());
+    }
+
+    /** Only its own labs count, and only their first start, so neither a detour nor a second look sends the learner back. */
+    private Optional<String> begunLast(Progress progress) {
+        return Stream.concat(labs.stream(), laterLabs().stream()).filter(lab -> progress.lab(lab).isStarted())
+            .max(Comparator.comparing((String lab) -> progress.lab(lab).started)
+                .thenComparing(lab -> progress.current().equals(Optional.of(lab))));       // those times are whole seconds
     }
 
     /** True for the route that builds the small broker, and ends with its examination. */

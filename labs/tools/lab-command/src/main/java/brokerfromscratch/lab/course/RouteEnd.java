@@ -24,9 +24,7 @@ public record RouteEnd(LearnerContext context, Route route) {
      * If no lab follows, it is just one offer. What the learner has skipped comes last.
      */
     public List<Offer> nextOffers() {
-        var current = context.progress().current();
-        var ahead = route.then().stream().dropWhile(offer -> current.isPresent() && !offer.lab().equals(current))
-            .filter(openOffers()::contains).toList();
+        var ahead = route.offersAhead(context.progress()).stream().filter(openOffers()::contains).toList();
         var open = ahead.isEmpty() ? openOffers() : ahead;
         var firstLab = open.stream().filter(offer -> offer.lab().isPresent()).findFirst();
         return open.stream().limit(firstLab.map(open::indexOf).orElse(0) + 1L).toList();

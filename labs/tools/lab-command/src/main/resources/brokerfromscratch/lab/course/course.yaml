@@ -30,6 +30,7 @@ routes:
   shows: the exam kills, pauses and cuts off the nodes of your small broker
   then:
     - {command: start 12, purpose: word count}
+    - {command: start 23, purpose: windows and joins}
     - {command: book 19, purpose: high availability}
     - {command: book own-broker-on-kubernetes, purpose: Kubernetes}
     - {command: start 26, purpose: the Kubernetes lab}

@@ -255,7 +255,7 @@ class OwnBrokerTest {
 
         ProgressUpdate.examinationPassed(context);
         assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").containsSubsequence("-> and after it",
-            "lab start 12", "lab book 19", "lab book own-broker-on-kubernetes", "lab start 26", "lab start 03");
+            "lab start 12", "lab start 23", "lab book 19", "lab book own-broker-on-kubernetes", "lab start 26", "lab start 03");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 

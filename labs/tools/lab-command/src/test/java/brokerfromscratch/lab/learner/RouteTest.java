@@ -234,13 +234,17 @@ class RouteTest {
     }
 
     @Test
-    @DisplayName("from scratch leads on after its exam: to word count, high availability, Kubernetes and seven new subjects")
+    @DisplayName("from scratch leads on after its exam: to streams, high availability, Kubernetes and seven new subjects")
     void afterTheExam() throws IOException {
         passTheExam();
         assertThat(nextOffer()).endsWith("lab start 12");
         assertThat(course.recommended(learner.progress())).isEqualTo("12");
 
         finish("12");
+        assertThat(nextOffer()).endsWith("lab start 23");
+        assertThat(labAfterCurrent()).contains("23");
+
+        finish("23");
         assertThat(nextOffer()).endsWith("lab book 19");
         assertThat(learner.firstScreen().replaceAll("\\s+", " ")).contains("word count: done").containsOnlyOnce("lab start 13")
             .containsSubsequence("Try high availability", "then Kubernetes", "then the Kubernetes lab");
@@ -269,7 +273,7 @@ class RouteTest {
     @DisplayName("from scratch stays finished if labs after its exam were left out, and offers those last")
     void leftOutAfterTheExam() throws IOException {
         passTheExam();
-        finish("12", "26", "03", "11", "13", "15", "21");
+        finish("12", "23", "26", "03", "11", "13", "15", "21");
         assertThat(learner.firstScreen()).contains("8 of 8", "done; to repeat it", "transactions: done");
         assertThat(nextOffer()).endsWith("lab start 22");
 
@@ -278,9 +282,42 @@ class RouteTest {
     }
 
     @Test
+    @DisplayName("from scratch doesn't send a reader of release 15 back from lab 26 to lab 23, but offers that lab last")
+    void release15AtLab26() throws IOException {
+        passTheExam();
+        load("release-15-at-lab-26.json");
+        assertThat(nextOffer()).endsWith("lab start 26");
+
+        finish("26");
+        assertThat(nextOffer()).endsWith("lab book production-cluster");
+        assertThat(course.recommended(learner.progress())).isEqualTo("03");
+
+        finish("03", "11", "13", "14", "15", "21", "22");
+        assertThat(nextOffer()).endsWith("lab start 23");
+        assertThat(course.recommended(learner.progress())).isEqualTo("23");
+        assertThat(learner.firstScreen()).contains("8 of 8", "done; to repeat it", "committed reads: done");
+
+        finish("23");
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("this is the end of the course");
+    }
+
+    @Test
+    @DisplayName("from scratch keeps the reader's place after its exam, despite a detour or a second look at a finished lab")
+    void detourAfterTheExam() throws IOException {
+        passTheExam();
+        load("release-15-at-lab-26.json");
+
+        for (var lab : List.of("07", "12", "38")) {
+            finish(lab);
+            assertThat(nextOffer()).as("after lab %s", lab).endsWith("lab start 26");
+            assertThat(course.recommended(learner.progress())).isEqualTo("26");
+        }
+    }
+
+    @Test
     @DisplayName("from scratch ends its exam with one next step, which is not done already")
     void doneBeforeTheExam() throws IOException {
-        finish("12", "02", "06", "07", "13", "17", "20");
+        finish("12", "23", "02", "06", "07", "13", "17", "20");
         new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         passTheExam();
         var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
