@@ -30,6 +30,11 @@ public record RouteEnd(LearnerContext context, Route route) {
         return open.stream().limit(firstLab.map(open::indexOf).orElse(0) + 1L).toList();
     }
 
+    /** Returns true from the exam until the course's last lab is done. That way has a fixed order, so there is no choice. */
+    public boolean goesOn() {
+        return route.isFromScratch() && route.isFinalePassed(context.progress()) && !nextOffers().isEmpty();
+    }
+
     /** Returns true if the offer is a lab or a route that the learner has finished. */
     public boolean isDone(Offer offer) {
         var progress = context.progress();
@@ -57,7 +62,7 @@ public record RouteEnd(LearnerContext context, Route route) {
         var progress = context.progress();
         var chosen = context.course().route(progress);
         var isOnThisRoute = chosen.orElse(route).equals(route);
-        if (route.isFromScratch() && isOnThisRoute && route.isFinalePassed(progress) && !nextOffers().isEmpty()) {
+        if (isOnThisRoute && goesOn()) {
             return afterTheExam(nextOffers().get(0));
         }
         var lines = new ArrayList<String>();
@@ -77,7 +82,6 @@ public record RouteEnd(LearnerContext context, Route route) {
         return lines;
     }
 
-    /** The course goes on after the exam, in a fixed order, so there is nothing to choose from. */
     private static List<String> afterTheExam(Offer next) {
         return List.of("Your broker is finished. To show it: " + LearnerContext.type(PUBLISH),
             "The course goes on with %s: %s".formatted(next.purpose(), LearnerContext.type(next.command())));

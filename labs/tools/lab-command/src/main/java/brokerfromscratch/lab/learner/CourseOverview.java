@@ -33,7 +33,9 @@ public final class CourseOverview {
         }
         context.course().forNewcomer(context.progress())
             .ifPresentOrElse(route -> welcome(route, context), () -> showPlace(context));
-        other("--route", "the other routes, and how to choose one", context);
+        if (context.course().route(context.progress()).filter(route -> new RouteEnd(context, route).goesOn()).isEmpty()) {
+            other("--route", "the other routes, and how to choose one", context);
+        }
         other("--all", "every lab, and how long it takes", context);
         if (context.progress().isNew()) {
             other("demo", "see the result: a broker is killed and loses nothing", context);

@@ -298,7 +298,8 @@ class RouteTest {
         assertThat(learner.firstScreen()).contains("8 of 8", "done; to repeat it", "committed reads: done");
 
         finish("23");
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("this is the end of the course");
+        assertThat(nextOffer()).isEmpty();
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("this is the end of the course", "lab --route");
     }
 
     @Test
