@@ -85,11 +85,11 @@ class CountCheck {
         for (int start = 1; start <= 2; start++) {
             try (var instance = new StreamDriver("word-count", program)) {
                 instance.send(WordCountApplication.INPUT, null, "storm", Instant.EPOCH);
-                expect("the counts after one \"storm\" in start " + start + ", with an empty store",
+                expect("the counts after one \"storm\" in start " + start,
                     instance.longs(WordCountApplication.OUTPUT).newest())
                     .ifSo(start == 2 && instance.longs(WordCountApplication.OUTPUT).lines().equals(List.of("storm = 2")),
                         "you count in a variable of your own. Only the store moves to another instance.")
-                    .toBe(Map.of("storm", "1"));
+                    .toBe(Map.of("storm", "1"), "The same topology starts twice, each time with an empty store and this line.");
             }
         }
         StreamDriver.expectChangelogs(program);

@@ -132,7 +132,7 @@ class TableCheck {
             .ifGot(Map.of("to", 1L, "be", 1L), "you keep the first value.")
             .toBe(new TreeMap<>(Map.of("to", 2L, "be", 1L)), "The table had be=1. Each record has the complete new value.");
         expect("the table after the changes to=2 and to=1", tableAfter(2L, 1L)).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)),
-            "A count can also become smaller, for example after a correction.");
+            "The table had be=1. A count can also become smaller, for example after a correction.");
     }
 
     @Test
@@ -142,7 +142,7 @@ class TableCheck {
         expect("the table after the changes to=1 and to=null", tableAfter(1L, null)).toBe(new TreeMap<>(Map.of("be", 1L)),
             "The table had be=1. A tombstone deletes its row, and a row with the value null is not the same as no row.");
         expect("the table after the change to=null", tableAfter((Long) null)).toBe(new TreeMap<>(Map.of("be", 1L)),
-            "Compaction may have removed the older records of this word, so there may be no row to remove.");
+            "The table had only be=1. Compaction may have removed a word's older records, so there may be no row to remove.");
         var texts = new TreeMap<String, String>();
         ChangelogTable.apply(texts, new ConsumerRecord<>(CHANGELOG.topic(), 0, 0, "to", ""));
         expect("a table of strings after the change to=\"\"", texts).toBe(new TreeMap<>(Map.of("to", "")),
@@ -194,7 +194,8 @@ class TableCheck {
         var table = table();
         table.remove("or");                                     // it may be there: it was added after `end` was asked for
         expect("the table, without \"or\"", table).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)),
-            "A poll can return records before and after `end`. The one before it belongs to the table.");
+            "`end` is 2. The first poll returns to=1, and the second both be=1 at offset 1 and or=1 at offset 2. The record "
+                + "before `end` belongs to the table.");
     }
 
     @Test

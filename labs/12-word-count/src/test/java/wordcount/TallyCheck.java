@@ -40,7 +40,7 @@ class TallyCheck {
     void doesNotChange() {
         var old = new Tally(7, new HashMap<>(Map.of("ship-1", 3L)));
         old.plus(new Occurrences(1, "ship-1", 4));
-        expect("the old tally", old.toString()).toBe("7 ship-1:3",
+        expect("the old tally after its plus was called with line 4 of ship-1", old.toString()).toBe("7 ship-1:3",
             "The caller may use the old tally again, as it does with Tally.NONE for each new word. With the new number and the "
                 + "old count, the line is never counted.");
     }

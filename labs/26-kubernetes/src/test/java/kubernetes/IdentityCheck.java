@@ -72,7 +72,8 @@ class IdentityCheck {
             var topics = clients.admin().listTopics().names().get();
             withCauses(expect("the topics after all pods were replaced", topics))
                 .toSatisfy(topics.contains("readings"), "[readings]", "The broker writes to " + manifest.dataFolder() + ".");
-            expect("the records in it", clients.read("readings", 1).size()).toBe(1, "One record was acknowledged.");
+            expect("the records in the topic readings after all pods were replaced", clients.read("readings", 1).size())
+                .toBe(1, "One record was acknowledged before that.");
         }
     }
 

@@ -40,7 +40,8 @@ class ProbesCheck {
         manifest.require("livenessProbe");
         expect("restarts of a broker in its first %d seconds".formatted(START_SECONDS),
             probes.killsWithin(START_SECONDS, port -> false)).toBe(0,
-            "Its ports are closed until java has started. A probe kills after periodSeconds x failureThreshold.");
+            "Its ports are closed until java has started. The startupProbe, or without one the livenessProbe, kills after "
+                + "periodSeconds x failureThreshold.");
         try (var pods = Pods.of(Manifest.finished(), Manifest.finished(), Map.of())) {
             pods.begin(0);
             pods.await(0, 9093);
@@ -70,7 +71,8 @@ class ProbesCheck {
                     + "next broker now, and then two of three are missing.");
             pods.startAll();
             expect("mini-broker-0 is ready together with the others", probes.isReady(port -> pods.answers(0, port)))
-                .toBe(true, "Now its ports 9092 and 9093 are open, and no others.");
+                .toBe(true, "All three brokers run. Each answers on its ports 9092 and 9093, and on no others, so a "
+                    + "readinessProbe that asks another port never passes.");
         }
         var seconds = Probes.secondsToNoticeReady(manifest.container().get("readinessProbe"));
         expect("seconds until a broker that clients can use is ready", seconds).toSatisfy(seconds <= 300, "at most 300",

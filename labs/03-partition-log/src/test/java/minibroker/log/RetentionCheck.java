@@ -6,6 +6,7 @@ import static minibroker.log.Readings.START;
 import static minibroker.log.Readings.batch;
 import static minibroker.log.Readings.settings;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -75,7 +76,8 @@ class RetentionCheck {
             .toBe(0, "No record is that old.");
         var readings = new Readings();
         var withoutTimes = new SegmentList(List.of(readings.segment(A_WEEK, START, batch(START, -1))));
-        expect("how many segments expire if no record has a timestamp", expired(withoutTimes, A_WEEK, 1_000))
+        expect("how many segments expire on day 1,000 if retention.ms is 7 days, and the only record has no timestamp",
+            expired(withoutTimes, A_WEEK, 1_000))
             .toBe(0, "maxTimestamp() is -1 then. That is not a time in 1969.");
     }
 
@@ -85,16 +87,22 @@ class RetentionCheck {
     void size() throws IOException {
         var segments = log(1, 2, 2, 3, 3, 4, 4, 5, 5, 6);
         var lastTwo = segments.get(3).sizeBytes() + segments.get(4).sizeBytes();
-        var all = "how many of five segments expire if retention.bytes is ";
-        expect(all + "the size of the last two", expired(segments, bytes(lastTwo), 6))
+        expectBySize(segments, lastTwo)
             .toBe(3, "Without the first three, there are exactly retention.bytes left. That is enough.");
-        expect(all + "one byte more", expired(segments, bytes(lastTwo + 1), 6))
+        expectBySize(segments, lastTwo + 1)
             .ifGot(3, "segments are deleted until the log is small enough. The setting says how much stays, not how large the log "
                 + "may become.")
-            .toBe(2, "Without the third segment, less than retention.bytes would be left.");
-        expect(all + "larger than the log", expired(segments, bytes(segments.sizeBytes() + 1), 6)).toBe(0, "All of it is needed.");
-        expect(all + "-1", expired(segments, bytes(-1), 6))
+            .toBe(2, "If the third segment went, too, only %d bytes would be left. That is less than retention.bytes."
+                .formatted(lastTwo));
+        expectBySize(segments, segments.sizeBytes() + 1).toBe(0, "The log is smaller than that, so all of it is needed.");
+        expectBySize(segments, -1)
             .ifGot(5, "-1 is compared with the size. As a number, it is smaller than any size.").toBe(0, "-1 means that there is no limit.");
+    }
+
+    private static Expect<Integer> expectBySize(SegmentList segments, long retentionBytes) {
+        return expect("how many of %d segments of %d bytes each expire if retention.bytes is %d, and retention.ms is -1"
+            .formatted(segments.size(), segments.get(0).sizeBytes(), retentionBytes),
+            expired(segments, bytes(retentionBytes), 6));
     }
 
     @Test
@@ -103,7 +111,8 @@ class RetentionCheck {
     void eitherReason() throws IOException {
         var segments = log(1, 2, 8, 9, 8, 9);
         var old = settings("retention.ms", 7 * DAY, "retention.bytes", segments.sizeBytes());
-        expect("how many segments expire if the first one is too old, and retention.bytes is the size of the log", expired(segments, old, 10))
+        expect("how many of three segments expire if only the first one is too old, and retention.bytes is the size of the log",
+            expired(segments, old, 10))
             .toBe(1, "Too old, or not needed for retention.bytes: one reason is enough.");
     }
 
@@ -124,13 +133,13 @@ class RetentionCheck {
     void uncommitted() throws IOException {
         var segments = log(1, 2, 1, 2, 1, 2, 1, 2);
         var facts = "The third segment has a record that is not committed: a follower has not copied it yet.";
-        expect("how many of four old segments expire if only the second record of the third one is not committed",
-            expired(segments, A_WEEK, 100, START + 5))
+        var ofFour = "how many of four segments expire if %s. Each has two records, the log begins at " + START
+            + ", and the high watermark is %d";
+        expect(ofFour.formatted("all are too old", START + 5), expired(segments, A_WEEK, 100, START + 5))
             .ifGot(4, "the high watermark is not compared with nextOffset() of the segments.").toBe(2, facts);
-        expect("how many of four old segments expire if both records of the third one are not committed",
-            expired(segments, A_WEEK, 100, START + 4))
+        expect(ofFour.formatted("all are too old", START + 4), expired(segments, A_WEEK, 100, START + 4))
             .toBe(2, "The high watermark is the first offset that is not committed. The second segment ends there, so all of it is committed.");
-        expect("how many of four segments expire with retention.bytes=0", expired(segments, bytes(0), 100, START + 5))
+        expect(ofFour.formatted("retention.bytes is 0", START + 5), expired(segments, bytes(0), 100, START + 5))
             .toBe(2, facts);
     }
 

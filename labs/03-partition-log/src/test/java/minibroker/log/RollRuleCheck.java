@@ -89,15 +89,16 @@ class RollRuleCheck {
         given(settings("segment.ms", 7 * DAY), batch(START, today));
         expect("isDue for a reading from today, in today's segment", isDue(batch(START + 1, today), 0))
             .toBe(false, "segment.ms is 7 days.");
-        expect("isDue for the same reading, if it arrives a year later", isDue(batch(START + 1, today), 365 * DAY))
+        expect("isDue for a reading that arrives a year late, with the same timestamp as the segment's first batch",
+            isDue(batch(START + 1, today), 365 * DAY))
             .ifGot(true, "the broker's clock decides. Compare the timestamps of the records.")
-            .toBe(false, "A ship sends last year's readings. They must not get one file per batch.");
+            .toBe(false, "segment.ms is 7 days, but a ship that sends last year's readings must not get one file per batch.");
         given(settings("segment.ms", 7 * DAY), FIRST, batch(START + 2, 3 * DAY));
         expect("isDue for a reading that is 7 days newer than the first batch", isDue(batch(START + 3, 8 * DAY + 5), 0))
-            .toBe(false, "The segment is exactly as old as maxAgeMs(), and not older.");
-        expect("isDue for a reading that is one ms newer", isDue(batch(START + 3, 8 * DAY + 6), 0))
-            .toBe(true, "That is more than maxAgeMs() after firstBatchTimestamp(). The segment also has a batch that is two days "
-                + "newer.");
+            .toBe(false, "segment.ms is 7 days, so the segment is exactly as old as maxAgeMs(), and not older.");
+        expect("isDue for a reading that is 7 days and 1 ms newer than the first batch", isDue(batch(START + 3, 8 * DAY + 6), 0))
+            .toBe(true, "segment.ms is 7 days, so that is more than maxAgeMs() after firstBatchTimestamp(). The segment's "
+                + "second batch is two days newer than its first.");
         expect("isDue for a reading that is 8 days older than the first batch", isDueAfter(9 * DAY, DAY, "segment.ms", 7 * DAY))
             .toBe(false, "segment.ms is 7 days, but a late reading does not age a segment.");
         expect("isDue for a newer reading, if segment.ms is the largest long",
@@ -124,8 +125,8 @@ class RollRuleCheck {
         given(settings("segment.ms", 7 * DAY), batch(START, -1));
         expect("isDue after 7 days, if no record has a timestamp", isDue(batch(START + 1, -1), 7 * DAY)).toBe(false,
             "By the broker's clock, the segment is exactly as old as segment.ms, and not older.");
-        expect("isDue one ms later", isDue(batch(START + 1, -1), 7 * DAY + 1)).toBe(true,
-            "firstBatchTimestamp() is -1, so isOld(active, nowMs) decides.");
+        expect("isDue after 7 days and 1 ms, if no record has a timestamp", isDue(batch(START + 1, -1), 7 * DAY + 1)).toBe(true,
+            "segment.ms is 7 days. firstBatchTimestamp() is -1, so isOld(active, nowMs) decides.");
     }
 
     @Test

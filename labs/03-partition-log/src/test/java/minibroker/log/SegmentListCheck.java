@@ -84,7 +84,8 @@ class SegmentListCheck {
     @Must("add")
     void adds() throws IOException {
         segments.add(segment(START + 10, 0));
-        expect("the base offsets after add", baseOffsets()).toBe(List.of(START, START + 3, START + 4, START + 8, START + 10),
+        expect("the base offsets after add of an empty segment that begins at " + (START + 10), baseOffsets()).toBe(
+            List.of(START, START + 3, START + 4, START + 8, START + 10),
             "The log ended at this offset, so the new segment belongs there.");
     }
 

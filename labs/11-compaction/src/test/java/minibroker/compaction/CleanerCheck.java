@@ -26,6 +26,7 @@ class CleanerCheck {
     /** The log on the page. */
     private static final List<Record> LOG = List.of(record(0, "a", "1"), record(1, "b", "1"), record(2, "a", "2"),
         record(3, "c", "1"), record(4, "b", null), record(5, "a", "3"), record(6, "c", "2"), record(7, "d", "1"));
+    private static final String LOG_IS = "From offset 0, the log is a=1, b=1, a=2, c=1, b=null, a=3, c=2, d=1. ";
 
     private static Cleaner afterFirstPass(List<Record> records, long firstDirtyOffset) {
         return afterFirstPass(new Cleaner(SmallLog.mapFor(100), firstDirtyOffset), records);
@@ -34,7 +35,8 @@ class CleanerCheck {
     private static Cleaner afterFirstPass(Cleaner cleaner, List<Record> records) {
         for (var record : records) {
             expect("remember(record %d)".formatted(record.offset()), cleaner.remember(record))
-                .toBe(true, "The map has room for 100 keys.");
+                .toBe(true, record.key() == null ? "This record has no key, so it needs no room in the map."
+                    : "The map has room for 100 keys.");
         }
         return cleaner;
     }
@@ -53,7 +55,8 @@ class CleanerCheck {
             .ifSo(map.get(record(0, "a", "1").key()) == 0 && map.get(record(0, "b", "1").key()) == 1,
                 "the map keeps the first offset of each key, and not the last one.")
             .ifGot(List.of(5L, 6L, 7L), "the tombstone of b is removed although it has not expired.")
-            .toBe(List.of(4L, 5L, 6L, 7L), "The last records are b at 4, a at 5, c at 6 and d at 7.");
+            .toBe(List.of(4L, 5L, 6L, 7L), LOG_IS + "The last records are b at 4, a at 5, c at 6 and d at 7. The first pass has "
+                + "read all eight, and the tombstone has not expired.");
         expect("endOffset()", cleaner.endOffset()).toBe(8L, "The first pass has read the records 0 to 7.");
     }
 
@@ -69,10 +72,10 @@ class CleanerCheck {
         expect("keeps(record 17)", cleaner.keeps(old, false))
             .ifSo(cleaner.keeps(record(FAR, "container-1", "-20"), false)
                 && afterFirstPass(List.of(old), 17).keeps(old, false), "a record is removed if its key is not in the map.")
-            .toBe(true,
-                "The first pass reads only the new records, and none of them is for container-7. So this is still its last one.");
+            .toBe(true, "Record 17 is from an earlier compaction, and has the key container-7. The first pass reads only the "
+                + "new records, and none of them has this key. So this is still its last record.");
         expect("keeps(record 18)", cleaner.keeps(record(18, "container-1", "-19"), false)).toBe(false,
-            "container-1 has a newer record at %d.".formatted(FAR));
+            "Record 18 is from an earlier compaction. The first pass has read a newer one with its key, at %d.".formatted(FAR));
     }
 
     @Test
@@ -111,7 +114,8 @@ class CleanerCheck {
     void withoutKey() {
         var records = List.of(record(0, "a", "1"), record(1, null, "1"), record(2, "b", "1"));
         expect("the offsets of the records that stay", kept(afterFirstPass(records, 0), records, false)).toBe(List.of(0L, 2L),
-            "Record 1 has no key, so nothing can ever replace it. It was written before the topic was compacted.");
+            "The first pass has read the records 0 to 2, whose keys are a, null and b. Record 1 has no key, so nothing can ever "
+                + "replace it. It was written before the topic was compacted.");
     }
 
     @Test
@@ -124,16 +128,17 @@ class CleanerCheck {
             read++;
         }
         expect("the records for which remember returned true", read).toBe(7,
-            "The map has room for a, b and c. The record at 7 has the key d.");
+            LOG_IS + "The map has room for three keys: a, b and c. The record at 7 has the key d.");
         expect("endOffset()", cleaner.endOffset())
             .ifGot(8L, "endOffset moves even if there was no room for the key.")
             .toBe(7L, "There was no room for the key of record 7, so the first pass has not read it. The next compaction "
                 + "begins there.");
         expect("keeps(record 9, true)", cleaner.keeps(record(9, "a", null), true))
             .ifSo(cleaner.keeps(record(9, "a", "4"), true), "tombstones are removed even if the first pass has not read them.")
-            .toBe(true, "This tombstone was not read, so older values of a stay. Without it, a deleted key would come back.");
+            .toBe(true, "Record 9 is an expired tombstone of a, but the first pass has ended at 7. So older values of a stay, "
+                + "and without the tombstone, a deleted key would come back.");
         expect("keeps(record 10, false)", cleaner.keeps(record(10, null, "1"), false)).toBe(true,
-            "The first pass has not read this record. The next compaction decides.");
+            "Record 10 has no key, but the first pass has ended at 7 and has not read it. The next compaction decides.");
     }
 
     @Test
@@ -149,9 +154,10 @@ class CleanerCheck {
         expect("keeps(record 4, true)", cleaner.keeps(LOG.get(4), true))
             .ifSo(!cleaner.keeps(LOG.get(1), true),
                 "a tombstone that is the last record of its key stays, even if it has expired.")
-            .toBe(false, "The tombstone of b has expired. If it stayed, the log would grow with each key that was ever deleted.");
+            .toBe(false, "Record 4 is an expired tombstone, and the first pass has read it. If it stayed, the log would grow "
+                + "with each key that was ever deleted.");
         expect("keeps(record 5, true)", cleaner.keeps(LOG.get(5), true)).toBe(true,
-            "Record 5 has a value. Only tombstones expire.");
+            "Record 5 is the last record of its key, and has a value. Only tombstones expire.");
     }
 
     @Test
@@ -161,9 +167,10 @@ class CleanerCheck {
         var cleaner = afterFirstPass(List.of(record(100, "container-1", "-20")), 100);
         expect("keeps(record 17, true)", cleaner.keeps(record(17, "container-7", null), true))
             .ifSo(!afterFirstPass(LOG, 0).keeps(LOG.get(4), true), "only tombstones whose key is in the map can expire.")
-            .toBe(false, "The older records of container-7 are gone, and its tombstone has expired. So nobody needs it.");
+            .toBe(false, "Record 17 is an expired tombstone. The first pass began at 100 and has not seen its key, but an "
+                + "earlier compaction has removed the older values. So nobody needs it.");
         expect("keeps(record 17, false)", cleaner.keeps(record(17, "container-7", null), false)).toBe(true,
-            "The tombstone of container-7 has not expired yet.");
+            "Record 17 is a tombstone from an earlier compaction. It is the last record of its key, and has not expired yet.");
     }
 
     @Test

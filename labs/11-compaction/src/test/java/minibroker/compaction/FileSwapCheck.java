@@ -28,7 +28,8 @@ class FileSwapCheck {
         folder.replace();
         expect("the log", folder.log()).toBe(SwapFolder.NEW, "The old files are " + SwapFolder.REPLACED
             + ". Not all of them have a new file of the same name, and not every new file has an old one.");
-        expect("what else is in the folder", folder.leftovers()).toBe(List.of(), "The next swap would mistake it for its own.");
+        expect("what is in the folder besides the log, after replace", folder.leftovers()).toBe(List.of(),
+            "The next swap would mistake it for its own.");
     }
 
     @Test
@@ -97,7 +98,7 @@ class FileSwapCheck {
             folder.crash(POWER_LOSS);
             expect("the log", folder.log()).toBe(SwapFolder.NEW,
                 "replace had returned when the power failed. Only bytes and names that were forced are certain.");
-            expect("what else is in the folder", folder.leftovers()).toBe(List.of(),
+            expect("what is in the folder besides the log", folder.leftovers()).toBe(List.of(),
                 "replace had returned when the power failed. A deletion that was not forced can be undone, and then a start "
                     + "repeats the swap.");
         }
@@ -142,8 +143,8 @@ class FileSwapCheck {
                 "the bytes of a new file are not forced before the decision. Forcing a folder saves only names.")
             .toSatisfy(log.equals(SwapFolder.OLD) || log.equals(SwapFolder.NEW), SwapFolder.OLD + " or\n" + SwapFolder.NEW,
                 facts);
-        expect("what else is in the folder after recover", folder.leftovers()).toBe(List.of(),
-            "The next swap would mistake it for its own.");
+        expect("what is in the folder besides the log, after recover", folder.leftovers()).toBe(List.of(),
+            "The next swap would mistake it for its own. These events have left it there:\n" + folder.events());
     }
 
     @RandomCheck

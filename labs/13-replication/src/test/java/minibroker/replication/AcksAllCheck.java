@@ -2,6 +2,7 @@ package minibroker.replication;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -21,20 +22,25 @@ class AcksAllCheck {
     /** The batch has the records 97 to 99. */
     private static final long REQUIRED_OFFSET = 100;
 
+    private static Expect<Optional<Errors>> expectAnswer(boolean isLeading, long highWatermark, boolean hasEnoughReplicas) {
+        var what = "the answer of %s for the records 97 to 99, with the high watermark %d and %s replicas in sync".formatted(
+            isLeading ? "the leader" : "a broker that no longer leads", highWatermark, hasEnoughReplicas ? "enough" : "too few");
+        return expect(what, AcksAll.answer(REQUIRED_OFFSET, isLeading, highWatermark, hasEnoughReplicas));
+    }
+
     @Test
     @DisplayName("the producer waits until its batch is committed")
     @Must("wait")
     void waits() {
-        expect("the answer for the records 97 to 99 with the high watermark 97", AcksAll.answer(REQUIRED_OFFSET, true, 97, true))
-            .toBe(Optional.empty(), "No record of the batch is committed yet.");
-        expect("the answer with the high watermark 99", AcksAll.answer(REQUIRED_OFFSET, true, 99, true))
+        expectAnswer(true, 97, true).toBe(Optional.empty(), "No record of the batch is committed yet.");
+        expectAnswer(true, 99, true)
             .ifSo(AcksAll.answer(REQUIRED_OFFSET, true, 98, true).isEmpty(), "the batch is acknowledged one offset too early.")
             .toBe(Optional.empty(), "The record 99 is missing: only the records before the high watermark are committed.");
-        expect("the answer with the high watermark 100", AcksAll.answer(REQUIRED_OFFSET, true, 100, true))
+        expectAnswer(true, 100, true)
             .toBe(Optional.of(Errors.NONE), "All three records are before the high watermark, so they are committed.");
-        expect("the answer with the high watermark 120", AcksAll.answer(REQUIRED_OFFSET, true, 120, true))
+        expectAnswer(true, 120, true)
             .toBe(Optional.of(Errors.NONE), "Other batches were committed as well, so the high watermark has passed this one.");
-        expect("the answer with the high watermark 97 and too few replicas", AcksAll.answer(REQUIRED_OFFSET, true, 97, false))
+        expectAnswer(true, 97, false)
             .must("enough")
             .ifGot(Optional.of(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND),
                 "the replicas are counted before the batch is committed.")
@@ -46,11 +52,9 @@ class AcksAllCheck {
     @DisplayName("a broker that no longer leads promises nothing")
     @Must("leader")
     void noLongerLeads() {
-        expect("the answer of a broker that no longer leads, with the high watermark 97",
-            AcksAll.answer(REQUIRED_OFFSET, false, 97, true)).toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER),
+        expectAnswer(false, 97, true).toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER),
             "The producer must ask the new leader. If it waits here, it waits until its timeout.");
-        expect("the answer of a broker that no longer leads, with the high watermark 120",
-            AcksAll.answer(REQUIRED_OFFSET, false, 120, true))
+        expectAnswer(false, 120, true)
             .ifGot(Optional.of(Errors.NONE), "isLeading is ignored once the high watermark has passed the batch.")
             .toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER), "The new leader may have other records at the offsets 97 to 99.");
     }
@@ -59,8 +63,7 @@ class AcksAllCheck {
     @DisplayName("the producer is warned if its batch is on too few replicas")
     @Must("enough")
     void tooFew() {
-        expect("the answer with the high watermark 100, when too few replicas are in sync",
-            AcksAll.answer(REQUIRED_OFFSET, true, 100, false)).toBe(Optional.of(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND),
+        expectAnswer(true, 100, false).toBe(Optional.of(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND),
             "All in-sync replicas have the batch, but perhaps the leader is the only one. The producer has asked for more than that.");
     }
 

@@ -24,9 +24,10 @@ class FollowerLagCheck {
         expect("isTooLong at 31,000 ms", lag.isTooLong(105, 31_000, MAX_LAG_MS)).toBe(false,
             "The follower had everything at 1,000 ms, and 30,000 ms are allowed.");
         expect("isTooLong at 31,001 ms", lag.isTooLong(105, 31_001, MAX_LAG_MS)).toBe(true,
-            "It had everything at 1,000 ms, more than 30,000 ms ago, and lacks the records from 100 on.");
-        expect("isTooLong one hour later, without new records", lag.isTooLong(100, 3_600_000, MAX_LAG_MS)).toBe(false,
-            "It has every record. In a topic that nobody writes to, all followers would be removed otherwise.");
+            "The follower had everything at 1,000 ms, and lacks the records from 100 on. Only 30,000 ms are allowed.");
+        expect("isTooLong an hour after the last request, without new records", lag.isTooLong(100, 3_600_000, MAX_LAG_MS))
+            .toBe(false, "The follower has fetched from 100, and the leader's log still ends there. In a topic that nobody "
+                + "writes to, all followers would be removed otherwise.");
     }
 
     @Test
@@ -37,12 +38,13 @@ class FollowerLagCheck {
             lag.fetched(10 * i, 10 * (i + 1), 1_000 * i);
         }
         expect("isTooLong after 100 requests, each of them one second behind", lag.isTooLong(1_010, 100_500, MAX_LAG_MS)).toBe(false,
-            "New records arrive all the time, so the follower is never at the end. But it always has what the leader had one second ago.");
+            "New records arrive all the time, so the follower is never at the end. But each request begins where the leader's "
+                + "log ended at the request before, one second earlier, and 30,000 ms are allowed.");
         expect("isTooLong at 129,001 ms, if the last request came at 100,000 ms", lag.isTooLong(1_010, 129_001, MAX_LAG_MS))
             .ifSo(!lag.isTooLong(1_010, 130_000, MAX_LAG_MS) && lag.isTooLong(1_010, 130_001, MAX_LAG_MS),
                 "the 30,000 ms are counted from the last request, not from the one before it.")
             .toBe(true, "The last request began where the leader's log ended at 99,000 ms. So the follower had everything "
-                + "at that time, not later.");
+                + "at that time, not later, and 30,000 ms are allowed.");
     }
 
     @Test
@@ -53,7 +55,8 @@ class FollowerLagCheck {
             lag.fetched(i, 10 * (i + 1), 1_000 * i);
         }
         expect("isTooLong after 100 requests, when the follower has a tenth of the records", lag.isTooLong(1_010, 100_500, MAX_LAG_MS))
-            .toBe(true, "Sending requests is not enough. It has never caught up with the leader.");
+            .toBe(true, "Sending a request each second is not enough. The follower has not caught up for 100,500 ms, and "
+                + "30,000 ms are allowed.");
     }
 
     @RandomCheck

@@ -45,7 +45,7 @@ class DivergingCheck {
         answer(1, 50).toBe(Optional.empty(),
             "Epoch 1 ends at 100 in the leader's log. So the leader has the follower's records 0 to 49.");
         answer(1, 100).ifSo(diverging(1, 99).isEmpty(), "a follower that ends exactly where the epoch ends counts as different.")
-            .toBe(Optional.empty(), "The follower has all of epoch 1, and so has the leader. Record 100 comes next.");
+            .toBe(Optional.empty(), "Epoch 1 ends at 100 in both logs, so the leader has all the follower's records.");
         answer(3, 120).toBe(Optional.empty(),
             "Epoch 3 ends at 131 in the leader's log. So the leader has the follower's records 100 to 119.");
     }
@@ -66,7 +66,8 @@ class DivergingCheck {
             "The follower has records of epoch 2, and the leader has none. Its epoch 1 ends at 100, and epoch 3 at 131.");
         answer(2, 90).ifGot(Optional.empty(), "the offsets are compared, but not the epoch that was found.")
             .toBe(Optional.of(new EpochEnd(1, 100)),
-                "The follower has 0 to 79 of epoch 1, and 80 to 89 of epoch 2. The leader has no record of epoch 2.");
+                "The follower has 0 to 79 of epoch 1, and 80 to 89 of epoch 2. The leader has no record of epoch 2, and "
+                    + "its epoch 1 ends at 100.");
     }
 
     @Test

@@ -60,7 +60,7 @@ class LeaderEpochsCheck {
         endOf(3, 35).toBe(new EpochEnd(3, 30), "Epoch 4 begins at 30, so epoch 3 ends there.");
         endOf(4, 35).toBe(new EpochEnd(4, 35), "No epoch begins after epoch 4. So it ends where the log ends.");
         endOf(4, 50).toBe(new EpochEnd(4, 50),
-            "Epoch 4 has more batches now, and ends where the log ends, not after its first batch.");
+            "Epoch 4 is the last one, and its first batch is 30 to 34. It ends where the log ends, not after that batch.");
     }
 
     @Test
@@ -123,18 +123,20 @@ class LeaderEpochsCheck {
     @Must("forget")
     void forget() {
         fill();
+        var starts = "The epochs 1, 3 and 4 began at 0, 20 and 30";
         epochs.truncatedTo(32);
         expect("the number of epochs after truncatedTo(32)", epochs.firstBatches().size()).toBe(3,
-            "The epochs 1, 3 and 4 begin at 0, 20 and 30, so two records of epoch 4 are still there.");
+            starts + ", so two records of epoch 4 are still there.");
         epochs.truncatedTo(29);
         expect("the number of epochs after truncatedTo(29)", epochs.firstBatches().size()).toBe(2,
-            "Epoch 4 began at 30, so none of its records is left.");
+            starts + ", so no record of epoch 4 is left.");
         epochs.truncatedTo(20);
         expect("the list after truncatedTo(20)", epochs.firstBatches())
             .ifGot(List.of(new Batch(1, 0, 9), new Batch(3, 20, 24)), "an epoch stays if it begins exactly at endOffset.")
-            .toBe(List.of(new Batch(1, 0, 9)), "Record 20 was removed, too. It was the first one of epoch 3.");
+            .toBe(List.of(new Batch(1, 0, 9)), starts + ". Record 20 was removed, so no record of epoch 3 is left.");
         epochs.appended(new Batch(5, 20, 24));
-        endOf(3, 25).toBe(new EpochEnd(1, 20), "Epoch 3 was removed, and epoch 5 begins at 20 now.");
+        endOf(3, 25).toBe(new EpochEnd(1, 20),
+            starts + ". Then truncatedTo(20) removed the last two, and epoch 5 began at 20.");
         epochs.truncatedTo(0);
         expect("the list after truncatedTo(0)", epochs.firstBatches()).toBe(List.of(),
             "The log had the epochs 1 and 5, and is empty now.");

@@ -58,9 +58,11 @@ class NewEndCheck {
         ours.appended(new Batch(2, 10, 19));
         ours.appended(new Batch(4, 20, 29));
         newEnd(30, new EpochEnd(3, 26)).toBe(20L,
-            "Your log has no epoch 3. The last one before it is epoch 2, and it ends at 20. The next Fetch names epoch 2.");
+            "Your log has 0 to 9 of epoch 1, 10 to 19 of epoch 2, and 20 to 29 of epoch 4. It has no epoch 3, and the last one "
+                + "before that ends at 20. The next Fetch names epoch 2.");
         ours.truncatedTo(20);
-        newEnd(20, new EpochEnd(1, 10)).toBe(10L, "Both logs have epoch 1 until 10.");
+        newEnd(20, new EpochEnd(1, 10)).toBe(10L,
+            "Your log has 0 to 9 of epoch 1, and 10 to 19 of epoch 2. So both logs have epoch 1 until 10.");
     }
 
     @Test
@@ -71,7 +73,7 @@ class NewEndCheck {
         ours.appended(new Batch(2, FAR, FAR + 9));
         ours.appended(new Batch(3, FAR + 10, FAR + 19));
         newEnd(FAR + 20, new EpochEnd(2, FAR + 10)).toBe(FAR + 10,
-            "Both logs have epoch 2 until this offset, so all records before it are equal.");
+            "Both logs have epoch 2 until this offset, so all records before it are equal. Yours then has ten of epoch 3.");
     }
 
     @Test

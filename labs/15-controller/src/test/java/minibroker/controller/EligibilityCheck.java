@@ -44,7 +44,7 @@ class EligibilityCheck {
     void returning() {
         change(3, 300, 2).toBe(lists(List.of(0, 1), List.of()), "0 and 1 left together, and nothing has been committed since.");
         change(3, 300).ifGot(lists(List.of(2), List.of()), "those that were eligible before are forgotten.")
-            .toBe(lists(List.of(0, 1, 2), List.of()), "Still nothing is committed, so 0 and 1 have everything, too.");
+            .toBe(lists(List.of(0, 1, 2), List.of()), "Nothing is committed with fewer than 3, so 0, 1 and 2 have everything.");
         candidates = lists(List.of(0), List.of(1, 2));
         change(3, 300, 1).toBe(lists(List.of(0), List.of(2)), "1 has caught up, but two replicas are too few.");
         change(3, 0).toBe(lists(List.of(1, 300), List.of(2)), "300 and 1 have failed, and 0 was elected.");
@@ -59,7 +59,7 @@ class EligibilityCheck {
         candidates = lists(List.of(1, 2), List.of());
         crash(2).ifGot(lists(List.of(1), List.of()), "a replica that has crashed is forgotten, although it may have everything.")
             .toBe(lists(List.of(1), List.of(2)), "2 had all committed records, and may have lost some.");
-        crash(300).toBe(lists(List.of(1), List.of(2, 300)), "300 was in sync, and may have lost records, too.");
+        crash(300).toBe(lists(List.of(1), List.of(2, 300)), "300 was in sync, and may have lost records.");
         crash(2).toBe(lists(List.of(1), List.of(2, 300)), "A second crash of 2 changes nothing.");
         crash(0).toBe(lists(List.of(1), List.of(2, 300)), "0 had missed committed records before its crash.");
     }

@@ -31,6 +31,7 @@ class RegistrationCheck {
     private MetadataImage image = MetadataImage.of(List.of(new RegisterBrokerRecord(1, EPOCH + 7, Map.of(), null),
         new RegisterBrokerRecord(2, EPOCH, Map.of(), null), new BrokerRegistrationChangeRecord(2, EPOCH, true),
         new RegisterBrokerRecord(3, 0, Map.of(), null), new BrokerRegistrationChangeRecord(3, 0, true)));
+    private MetadataImage beforeCommit;
 
     @Test
     @DisplayName("a broker that joins is available, in a higher broker epoch")
@@ -46,7 +47,7 @@ class RegistrationCheck {
                     "the broker registers with its old epoch.")
                 .toSatisfy(after.epoch() > before.epoch(), "more than " + before.epoch(),
                     "Only a higher epoch tells a new request from a late one from the previous process.");
-            expect("whether the broker is fenced after join()", after.fenced())
+            expect("whether the broker is fenced after join() of " + who, after.fenced())
                 .toBe(false, "A broker that has joined is available.");
         }
     }
@@ -81,10 +82,11 @@ class RegistrationCheck {
         topic("careful", List.of(2, 3), List.of(3), LeaderElection.NOBODY);
         topic("unclean", List.of(2, 3), List.of(3), LeaderElection.NOBODY);
         commit(registration(2).join(ENDPOINTS, null));
-        partition("waiting").toBe(state(2, List.of(2)), "Broker 2 has joined, and was the last in-sync replica.");
-        partition("moved").toBe(state(1, List.of(1)), "Broker 2 has joined, but lacks what broker 1 has stored in the meantime.");
-        partition("careful").toBe(state(LeaderElection.NOBODY, List.of(3)), "uncleanAllowed is false for this topic.");
-        partition("unclean").toBe(state(2, List.of(2)), "uncleanAllowed is true for this topic, and broker 2 has joined.");
+        var call = "join() of broker 2, while 1 is available and 3 is fenced";
+        partition("waiting", call).toBe(state(2, List.of(2)), "Broker 2 was the last in-sync replica.");
+        partition("moved", call).toBe(state(1, List.of(1)), "Broker 2 lacks what broker 1 has stored in the meantime.");
+        partition("careful", call).toBe(state(LeaderElection.NOBODY, List.of(3)), "uncleanAllowed is false for this topic.");
+        partition("unclean", call).toBe(state(2, List.of(2)), "uncleanAllowed is true for this topic.");
     }
 
     @Test
@@ -99,12 +101,13 @@ class RegistrationCheck {
         commit(registration(1).leave());
         expect("whether broker 1 is fenced after leave()", image.broker(1).filter(broker -> broker.fenced()).isPresent())
             .toBe(true, "Broker 1 was available, in the broker epoch " + (EPOCH + 7) + ".");
-        partition("led").ifGot(state(1, List.of(1, 3)), "the list has no elections that follow from the fencing.")
+        var call = "leave() of broker 1, while 3 is available";
+        partition("led", call).ifGot(state(1, List.of(1, 3)), "the list has no elections that follow from the fencing.")
             .toBe(state(3, List.of(3)), "Broker 1 has left. It may join again before the controller looks, so the elections "
                 + "belong in the same list.");
-        partition("followed").toBe(state(3, List.of(3)), "Broker 1 has left, so it is no longer in sync.");
-        partition("careful").toBe(state(LeaderElection.NOBODY, List.of(1)), "uncleanAllowed is false for this topic.");
-        partition("unclean").toBe(state(3, List.of(3)), "uncleanAllowed is true for this topic, and broker 1 has left.");
+        partition("followed", call).toBe(state(3, List.of(3)), "Broker 1 has left, so it is no longer in sync.");
+        partition("careful", call).toBe(state(LeaderElection.NOBODY, List.of(1)), "uncleanAllowed is false for this topic.");
+        partition("unclean", call).toBe(state(3, List.of(3)), "uncleanAllowed is true for this topic.");
     }
 
     @Test
@@ -126,13 +129,15 @@ class RegistrationCheck {
     }
 
     private void commit(List<MetadataRecord> records) {
+        beforeCommit = image;
         records.forEach(record -> image = image.with(record));
     }
 
-    private Expect<String> partition(String topic) {
+    private Expect<String> partition(String topic, String call) {
+        var before = beforeCommit.topic(topic).orElseThrow().partitions().get(0);
         var now = image.topic(topic).orElseThrow().partitions().get(0);
-        return expect("the partition of the topic \"" + topic + "\", with the replicas " + now.replicas(),
-            state(now.leader(), now.isr()));
+        return expect("the partition of the topic \"%s\" after %s. Before, it had replicas %s, %s"
+            .formatted(topic, call, before.replicas(), state(before.leader(), before.isr())), state(now.leader(), now.isr()));
     }
 
     private static String state(int leader, List<Integer> isr) {

@@ -31,7 +31,7 @@ class LateMarkerCheck {
             + "coordinator completes what the old one has decided.");
         marker(OPEN, 4, 8, true)
             .ifGot(TRANSACTION_COORDINATOR_FENCED, "an equal epoch of the coordinator counts as old.")
-            .toBe(NONE, "It is the same coordinator as before: a coordinator sends many markers.");
+            .toBe(NONE, "The log's last marker is from the same coordinator, and a coordinator sends many markers.");
         marker(OPEN, 3, 8, false).toBe(NONE, "Without hasNextEpoch, the marker has the same epoch as its records.");
     }
 

@@ -35,7 +35,8 @@ class IndexSnapshotCheck {
         var index = restore(new TransactionRange(A, 4, IndexSnapshot.OPEN), new TransactionRange(B, FAR, IndexSnapshot.OPEN));
         expect("open()", new TreeMap<>(index.open())).toBe(new TreeMap<>(Map.of(A, 4L, B, FAR)),
             "These two have no marker yet, so consumers must still wait for them. A is 1000, and B is 1001.");
-        expect("open() after an empty snapshot", restore().open()).toBe(Map.of(), "Each call returns a new index.");
+        expect("open() after an empty snapshot", restore().open()).toBe(Map.of(),
+            "A snapshot with two open transactions was restored before this one, but each call returns a new index.");
     }
 
     @Test

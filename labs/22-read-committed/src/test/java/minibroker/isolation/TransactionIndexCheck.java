@@ -96,8 +96,9 @@ class TransactionIndexCheck {
         log.index().appended(FAR, FAR + 1);
         log.index().appended(FAR + 1, FAR + 2);
         log.index().ended(FAR, FAR + 3, true);
-        expect("the last stable offset", log.index().lastStableOffset(FAR + 4)).toBe(FAR + 2,
-            "Only the transaction at 3000000002 is open. That of producer 3000000000 has a replicated marker.");
+        expect("lastStableOffset(3000000004)", log.index().lastStableOffset(FAR + 4)).toBe(FAR + 2,
+            "Producer 3000000000 has a record at 3000000001, and its commit marker at 3000000003. Only the transaction of "
+                + "producer 3000000001 is open, and it begins at 3000000002.");
     }
 
     @Test
@@ -110,7 +111,8 @@ class TransactionIndexCheck {
                 "a marker counts when it is exactly at the high watermark.")
             .toBe(1L, "A's marker is at offset 3. The high watermark is the first offset that is not replicated.");
         stable(3).ifSo(true, "lastStableOffset removes something that is still needed.")
-            .toBe(1L, "Nothing has changed since the last call, which had the right result.");
+            .toBe(1L, "A's marker at offset 3 is not replicated. This is the second call with this high watermark, and the "
+                + "first one had the right result.");
         stable(4).toBe(2L, "A's marker is replicated now, but B's is not. The rule is the same for an abort.");
         stable(5).toBe(5L, "Both markers are replicated.");
     }
@@ -182,7 +184,8 @@ class TransactionIndexCheck {
     void abortedStays() {
         log.append("A A:abort -");
         log.index().lastStableOffset(3);
-        expectAborted(0, 3, List.of("A 0..1"), "The high watermark has passed it, but a consumer may read it next week.");
+        expectAborted(0, 3, List.of("A 0..1"),
+            "lastStableOffset(3) has seen the high watermark pass the marker, but a consumer may read this next week.");
     }
 
     @Test
@@ -192,7 +195,8 @@ class TransactionIndexCheck {
         log.append("A A:abort ".repeat(MANY).strip());
         log.index().lastStableOffset(2 * MANY);
         expect("the size of aborted(0, %d) after %d times [A, A:abort]".formatted(2 * MANY, MANY),
-            log.index().aborted(0, 2 * MANY).size()).toBe(MANY, "A consumer can begin at the oldest offset.");
+            log.index().aborted(0, 2 * MANY).size()).toBe(MANY,
+                "lastStableOffset has seen the high watermark pass all markers, but a consumer can begin at the oldest offset.");
     }
 
     private static Map<Long, Long> byId(Map<String, Long> byName) {

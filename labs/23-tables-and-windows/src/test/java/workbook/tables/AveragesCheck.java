@@ -107,7 +107,8 @@ class AveragesCheck {
     @Must("average-once")
     void keepsStateInStore() {
         var program = topology(10);
-        averagesOf(program, "c-1 10:20 -8", "c-1 10:00 -18").toEndWith(Map.of("c-1" + TEN, -13.0), "c-1 measures -8 and -18.");
+        averagesOf(program, "c-1 10:20 -8", "c-1 10:00 -18")
+            .toEndWith(Map.of("c-1" + TEN, -13.0), "c-1 sends -8 of 10:20, and then -18 of 10:00.");
         averagesOf(program, "c-1 10:40 -4", "c-1 10:00 -18")
             .ifGot(Map.of("c-1" + TEN, -4.0), "you keep times in a collection of your own. Only the store is restored.")
             .toEndWith(Map.of("c-1" + TEN, -11.0), "After -8 at 10:20 and -18 at 10:00, the program has started again with an "

@@ -56,9 +56,9 @@ class MomentCheck {
         try (var topics = new BrokerTopics(cluster.bootstrapServers())) {
             System.out.println(Voyage.READINGS.size() + " readings are in the topic. The ones from c-2 came two hours late.");
             expect("the first report of " + WARM_HOUR, run(cluster, topics, "fleet-v1", Duration.ofMinutes(10)))
-                .toBe("incomplete", "Two of its readings came after the grace period.");
+                .toBe("incomplete", "Two of its three readings came after the grace period of 10 minutes.");
             expect("the second report of " + WARM_HOUR, run(cluster, topics, "fleet-v2", Duration.ofHours(3)))
-                .toBe("-10.0", "Its readings are -18, -9 and -3.");
+                .toBe("-10.0", "With a grace period of 3 hours, all its readings count: -18, -9 and -3.");
             System.out.println("The warm hour of c-2 is found. But each alarm was written a second time.");
             System.out.println("Kafka's test driver writes the same records as the program on the broker.");
         }
