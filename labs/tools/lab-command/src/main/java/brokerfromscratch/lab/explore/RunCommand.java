@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -99,69 +100,129 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private SiteOptions sites = new SiteOptions();
 
+    /**
+     * What all ways to run the large broker need.
+     *
+     * @param command returns the command line of a broker, given the file with its settings
+     */
+    private record Launch(Repository repository, Function<Path, List<String>> command, BrokerOrders orders,
+        List<Path> learnersClasses) {}
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var namesLab = order.size() == 1 && order.get(0).matches("(\\d|own-).*");
-        if (!order.isEmpty() && !namesLab) {
+        if (namesSubcommand()) {
             return sendOrder();
         }
+        requirePossiblePort();
+        if (namesLab()) {
+            return runOwnBroker(Repository.ofThisCommand());
+        }
+        var launch = prepareLargeBroker();
+        if (sites.areTwo()) {
+            return runTwoSites(launch);
+        }
+        if (coordination.isZooKeeper()) {
+            return runWithZooKeeper(launch);
+        }
+        if (brokers > 1) {
+            return runCluster(launch);
+        }
+        return runOneBroker(launch);
+    }
+
+    private boolean namesSubcommand() {
+        return !order.isEmpty() && !namesLab();
+    }
+
+    private boolean namesLab() {
+        return order.size() == 1 && order.get(0).matches("(\\d|own-).*");
+    }
+
+    private void requirePossiblePort() {
         if (port < 0 || port > 65_535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
-        if (namesLab) {
-            return runOwnBroker(Repository.ofThisCommand());
-        }
+    }
+
+    // ---- the large broker ----
+
+    /** Checks the options, and sets {@link #brokers} and {@link #port} to the values that they imply. */
+    private Launch prepareLargeBroker() throws IOException {
         if (finished || empty) {
             throw new WrongUse("--finished and --empty need a lab from 31 to 38, as in %s run 33 --finished"
                 .formatted(OperatingSystem.labCommand()));
         }
-        brokers = coordination.brokers(brokers, spec.commandLine().getParseResult().hasMatchedOption("--brokers"));
-        if (brokers != 1 && brokers != BrokerCluster.THREE) {
-            throw new ParameterException(spec.commandLine(), "--brokers must be 1 or 3, but was " + brokers);
-        }
+        brokers = numberOfBrokers();
         var repository = Repository.ofThisCommand();
         repository.requireBrokerJar();
-        sites.check(coordination);
-        overrides.check(repository, sites.haveApache());
-        if (secure.isOn() && (sites.areTwo() || coordination.isZooKeeper())) {
-            throw new ParameterException(spec.commandLine(), "--secure is for one site, without ZooKeeper");
-        }
-        if (registry.isOn() && (secure.isOn() || sites.areTwo() || coordination.isZooKeeper())) {
-            throw new ParameterException(spec.commandLine(), "--registry is for one site, without ZooKeeper and --secure");
-        }
+        requireCompatibleOptions(repository);
         if (registry.isOn() && brokers == 1 && port == 0) {
             port = Ports.take(1).get(0);                  // the registry must know it before the broker starts
         }
-        for (var needed : ports()) {
-            requireFreePort(needed);
+        ports().forEach(RunCommand::requireFreePort);
+        return assemble(repository);
+    }
+
+    private int numberOfBrokers() {
+        var number = coordination.brokers(brokers, spec.commandLine().getParseResult().hasMatchedOption("--brokers"));
+        if (number != 1 && number != BrokerCluster.THREE) {
+            throw new ParameterException(spec.commandLine(), "--brokers must be 1 or 3, but was " + number);
         }
+        return number;
+    }
+
+    private void requireCompatibleOptions(Repository repository) throws IOException {
+        sites.check(coordination);
+        overrides.check(repository, sites.haveApache());
+        var hasTwoSitesOrZooKeeper = sites.areTwo() || coordination.isZooKeeper();
+        if (secure.isOn() && hasTwoSitesOrZooKeeper) {
+            throw new ParameterException(spec.commandLine(), "--secure is for one site, without ZooKeeper");
+        }
+        var excludesRegistry = hasTwoSitesOrZooKeeper || secure.isOn();
+        if (registry.isOn() && excludesRegistry) {
+            throw new ParameterException(spec.commandLine(), "--registry is for one site, without ZooKeeper and --secure");
+        }
+    }
+
+    private Launch assemble(Repository repository) throws IOException {
         var classPath = mine ? LearnerCode.classPath(repository, System.err::println) : List.<Path>of();
-        var learnersClasses = classPath.stream().limit(1).toList();
         var command = mine ? BrokerJar.of(classPath) : BrokerJar.of(repository.brokerJar());
         command = metrics.addedTo(command, repository, sites.areTwo() ? 2 * brokers : brokers);
         var orders = new BrokerOrders();
         command = secure.addedTo(overrides.addedTo(orders.addedTo(command)), repository);       // the innermost is written last
-        if (sites.areTwo()) {
-            var run = new SitesRun(repository, directory(data != null ? data : SitesRun.usualFolder(repository)),
-                Terminal.ofThisProcess());
-            return sites.run(run, port, brokers, command, overrides);
-        }
-        if (coordination.isZooKeeper()) {
-            return coordination.run(repository, directory(data != null ? data : repository.zooKeeperData()), port, command);
-        }
-        var directory = directory(data != null ? data : brokers == 1 ? repository.runData() : repository.clusterData());
-        ZooKeeperOptions.requireNoZooKeeper(directory);
-        if (brokers > 1) {
-            var cluster = BrokerCluster.ofThree(directory, port, command);
-            registry.start(repository, cluster.bootstrapServers(), learnersClasses);
-            return new ClusterRun(repository, cluster, Terminal.ofThisProcess()).run(orders);
-        }
-        var properties = NodeSettings.alone(port).data(directory)
-            .write(directory.resolve("lab-run.properties"), NodeSettings.REWRITTEN);
-        registry.start(repository, "127.0.0.1:" + port, learnersClasses);
-        System.err.println("The broker keeps its data in " + directory + ". Ctrl-C stops the broker.");
-        return start(command.apply(properties));
+        return new Launch(repository, command, orders, classPath.stream().limit(1).toList());
     }
+
+    private int runTwoSites(Launch launch) throws IOException, InterruptedException {
+        var folder = dataFolder(SitesRun.usualFolder(launch.repository()));
+        var run = new SitesRun(launch.repository(), folder, Terminal.ofThisProcess());
+        return sites.run(run, port, brokers, launch.command(), overrides);
+    }
+
+    private int runWithZooKeeper(Launch launch) throws IOException, InterruptedException {
+        var folder = dataFolder(launch.repository().zooKeeperData());
+        return coordination.run(launch.repository(), folder, port, launch.command());
+    }
+
+    private int runCluster(Launch launch) throws IOException, InterruptedException {
+        var folder = dataFolder(launch.repository().clusterData());
+        ZooKeeperOptions.requireNoZooKeeper(folder);
+        var cluster = BrokerCluster.ofThree(folder, port, launch.command());
+        registry.start(launch.repository(), cluster.bootstrapServers(), launch.learnersClasses());
+        return new ClusterRun(launch.repository(), cluster, Terminal.ofThisProcess()).run(launch.orders());
+    }
+
+    private int runOneBroker(Launch launch) throws IOException, InterruptedException {
+        var folder = dataFolder(launch.repository().runData());
+        ZooKeeperOptions.requireNoZooKeeper(folder);
+        var properties = NodeSettings.alone(port).data(folder)
+            .write(folder.resolve("lab-run.properties"), NodeSettings.REWRITTEN);
+        registry.start(launch.repository(), "127.0.0.1:" + port, launch.learnersClasses());
+        System.err.println("The broker keeps its data in " + folder + ". Ctrl-C stops the broker.");
+        return start(launch.command().apply(properties));
+    }
+
+    // ---- the small broker, and the subcommands ----
 
     private int runOwnBroker(Repository repository) throws IOException, InterruptedException {
         if (!(Course.of(repository).lab(order.get(0)) instanceof OwnBrokerLab lab)) {
@@ -177,7 +238,7 @@ public final class RunCommand implements Callable<Integer> {
             return start(again);
         }
         ports().forEach(RunCommand::requireFreePort);
-        var folder = directory(data != null ? data : choice.usualFolder());
+        var folder = dataFolder(choice.usualFolder());
         return new OwnBrokerRun(choice, folder, Terminal.ofThisProcess()).run(port, empty);
     }
 
@@ -209,6 +270,8 @@ public final class RunCommand implements Callable<Integer> {
         return ControlPort.isOpen(large) ? large : OwnBrokerChoice.runningFolder(repository).orElse(large);
     }
 
+    // ---- ports, folders and processes ----
+
     private List<Integer> ports() throws IOException {
         if (port != 0 && sites.areTwo()) {
             return TwoSites.ports(port, brokers);
@@ -216,8 +279,9 @@ public final class RunCommand implements Callable<Integer> {
         return brokers == 1 || port == 0 ? List.of(port) : BrokerCluster.ports(port);
     }
 
-    /** Creates the data folder, and notes that this command runs brokers in it. */
-    private Path directory(Path wanted) throws IOException {
+    /** Creates the folder that {@code --data} names, or else the usual one, and notes that this command runs brokers in it. */
+    private Path dataFolder(Path usual) throws IOException {
+        var wanted = data != null ? data : usual;
         if (wanted.toString().isBlank()) {
             throw new ParameterException(spec.commandLine(), "--data needs the name of a directory");
         }
