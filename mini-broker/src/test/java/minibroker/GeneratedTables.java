@@ -28,7 +28,8 @@ final class GeneratedTables {
         if (Boolean.getBoolean("pages.update")) {
             Files.writeString(page, expected);
         }
-        assertThat(page).as("stale file; run: mvn verify -Pgenerate").usingCharset(StandardCharsets.UTF_8).hasContent(expected);
+        assertThat(page).as("mini-broker/%s is stale; run: mvn verify -Pgenerate", page)
+                .usingCharset(StandardCharsets.UTF_8).hasContent(expected);
     }
 
     private static String markdown(List<List<String>> rows) {

@@ -96,14 +96,14 @@ class PrintedTest {
     @DisplayName("each transcript of JShell")
     Stream<DynamicTest> transcripts() {
         return transcripts.entrySet().stream().map(page -> dynamicTest(page.getKey().toString(),
-            () -> compare(blocks(page.getKey(), Block.Kind.transcript), page.getValue().get())));
+            () -> compare(page.getKey(), Block.Kind.transcript, page.getValue().get())));
     }
 
     @TestFactory
     @DisplayName("each session with the lab command")
     Stream<DynamicTest> sessions() {
         return sessions.entrySet().stream().map(page -> dynamicTest(page.getKey().toString(),
-            () -> compare(blocks(page.getKey(), Block.Kind.session), page.getValue().get())));
+            () -> compare(page.getKey(), Block.Kind.session, page.getValue().get())));
     }
 
     @TestFactory
@@ -129,12 +129,12 @@ class PrintedTest {
         return Stream.of(said.split("(?m)^(?=jshell> )")).filter(piece -> FAILED.matcher(piece).find()).toList();
     }
 
-    private static void compare(List<Block> blocks, List<List<String>> answers) throws IOException {
+    private static void compare(Path page, Block.Kind kind, List<List<String>> answers) throws IOException {
         var differences = new ArrayList<String>();
         var next = 0;
         var wrong = new ArrayList<Block>();
         var right = new ArrayList<List<String>>();
-        for (var block : blocks) {
+        for (var block : blocks(page, kind)) {
             var exchanges = block.exchanges();
             var came = answers.subList(next, next += exchanges.size());
             var before = differences.size();
@@ -162,10 +162,14 @@ class PrintedTest {
         }
         rewrite(wrong, right);
         if (!differences.isEmpty()) {
-            fail("the page prints something else than what comes"
-                + (UPDATE ? " (a block with `...` is left to you)" : "; with -Dbook.update it prints what comes") + "\n\n"
-                + String.join("\n", differences));
+            fail(Sources.slashes(page) + " has stale output; " + remedyFor(page) + "\n\n" + String.join("\n", differences));
         }
+    }
+
+    private static String remedyFor(Path page) {
+        return UPDATE ? "edit these blocks by hand, because they have gaps (...)"
+            : "if the new output is right, run: mvn -pl book -am verify \"-Dbook.only=%s\" \"-Dbook.update\""
+                .formatted(Sources.slashes(page));
     }
 
     /** From the last to the first, so that the lines of those before stay where they are. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientsTableCheck {
     private static final ClientProgram KAFKAJS = ClientProgram.named(List.of("kafkajs")).get(0);
     private static final ClientProgram KCAT = ClientProgram.named(List.of("kcat")).get(0);
+    private static final String STALE = ResultTable.PAGE + " is stale; run: ./lab author clients --write";
 
     @TempDir
     private Path folder;
@@ -29,10 +30,10 @@ class ClientsTableCheck {
         var text = Files.readString(repository().resolve(ResultTable.PAGE));
         var table = text.substring(text.indexOf(ResultTable.BEGIN), text.indexOf(ResultTable.END));
         assertThat(table.lines().filter(line -> line.startsWith("| ")).map(line -> line.split("\\|")[1].trim()))
-            .as("rows; `./lab author clients --write` makes them").containsExactlyElementsOf(
+            .as(STALE).containsExactlyElementsOf(
                 Stream.concat(Stream.of("Scenario"), Arrays.stream(Scenario.values()).map(Scenario::title)).toList());
         assertThat(table.lines().filter(line -> line.startsWith("| Scenario")).findFirst().orElseThrow())
-            .contains(ClientProgram.ALL.stream().map(ClientProgram::name).toList());
+            .as(STALE).contains(ClientProgram.ALL.stream().map(ClientProgram::name).toList());
         assertThat(table).doesNotContain("FAILED");
     }
 

@@ -53,8 +53,8 @@ class ChartCheck {
         helm.call("lint", "--strict", Chart.PATH);
 
         assertThat(Tool.ROOT.resolve(MANIFESTS))
-                .as("render it again: helm template mini-broker " + Chart.PATH + " --skip-tests --kube-version 1.34 > "
-                        + MANIFESTS)
+                .as("%s is stale; run: helm template mini-broker %s --skip-tests --kube-version 1.34 > %1$s",
+                        MANIFESTS, Chart.PATH)
                 .usingCharset(UTF_8)
                 .hasContent(helm.call("template", "mini-broker", Chart.PATH, "--skip-tests", "--kube-version", "1.34"));
     }

@@ -44,10 +44,20 @@ public final class StartersCommand implements AuthorTool {
     }
 
     private static int compare(List<Starters> all, GitHead head, Terminal terminal) {
-        var differences = all.stream().flatMap(starters -> starters.differencesFrom(head).stream()).toList();
-        differences.forEach(line -> terminal.say("%s", line));
-        terminal.say(differences.isEmpty() ? "The starters in HEAD are up to date."
-                : "The starters in HEAD are not up to date. Run `./lab author starters`, look at the changes, and commit them.");
-        return differences.isEmpty() ? 0 : 1;
+        var staleLabs = new ArrayList<String>();
+        for (var starters : all) {
+            var differences = starters.differencesFrom(head);
+            differences.forEach(line -> terminal.say("%s", line));
+            if (!differences.isEmpty()) {
+                staleLabs.add(starters.places().lab().lab());
+            }
+        }
+        if (staleLabs.isEmpty()) {
+            terminal.say("The starters in HEAD are up to date.");
+            return 0;
+        }
+        terminal.say("These files are stale in HEAD. Run `./lab author starters %s`, look at the changes, and commit them.",
+            String.join(" ", staleLabs));
+        return 1;
     }
 }

@@ -56,7 +56,7 @@ class ProtocolPageTest {
             Files.writeString(PAGE, page);
         }
 
-        assertThat(PAGE).as("stale file; run: mvn verify -Pgenerate").usingCharset(UTF_8).hasContent(page);
+        assertThat(PAGE).as("book/protocol.adoc is stale; run: mvn verify -Pgenerate").usingCharset(UTF_8).hasContent(page);
     }
 
     @Test

@@ -27,7 +27,8 @@ class CommandsPageTest {
             Files.writeString(PAGE, expected);
         }
 
-        assertThat(PAGE).as("stale file; run: mvn verify -Pgenerate").usingCharset(UTF_8).hasContent(expected);
+        assertThat(PAGE).as("labs/tools/lab-command/COMMANDS.md is stale; run: mvn verify -Pgenerate")
+            .usingCharset(UTF_8).hasContent(expected);
     }
 
     private static String allCommands() {

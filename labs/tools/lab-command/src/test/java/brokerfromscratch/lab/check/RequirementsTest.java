@@ -41,15 +41,21 @@ class RequirementsTest {
     @Test
     @DisplayName("has no markup left, and reads as in its chapter, in every lab")
     void allLabs() {
-        assertThat(COURSE.layerLabs().stream().filter(CourseLab::exists)).isNotEmpty().allSatisfy(lab -> {
+        var labs = COURSE.layerLabs().stream().filter(CourseLab::exists).toList();
+        assertThat(labs).isNotEmpty();
+        for (var lab : labs) {
             var requirements = new Requirements(lab.home());
             var chapter = Chapter.of(lab);
-            assertThat(requirements.names()).as(lab.folder()).isNotEmpty().allSatisfy(name -> {
+            var stale = "labs/%s/README.adoc is stale; run: ./lab author starters %s".formatted(lab.folder(), lab.file().lab());
+            assertThat(requirements.names()).as(stale).isNotEmpty();
+            for (var name : requirements.names()) {
                 var words = requirements.words(name).orElseThrow();
-                assertThat(words).doesNotContainPattern(MARKUP);
-                assertThat(chapter.lines().get(chapter.anchors().get("must-" + name)).replace('\u00a0', ' ')).contains(words);
-            });
-        });
+                assertThat(chapter.anchors()).as(stale).containsKey("must-" + name);
+                assertThat(chapter.lines().get(chapter.anchors().get("must-" + name)).replace('\u00a0', ' ')).as(stale)
+                    .contains(words);
+                assertThat(words).as(lab.folder()).doesNotContainPattern(MARKUP);
+            }
+        }
     }
 
     @Test

@@ -26,6 +26,7 @@ class MovingPictureTest {
             Files.writeString(FILE, picture);
         }
 
-        assertThat(FILE).as("stale file; run: mvn verify -Pgenerate").usingCharset(UTF_8).hasContent(picture);
+        assertThat(FILE).as("labs/tools/playground/%s is stale; run: mvn verify -Pgenerate", FILE)
+            .usingCharset(UTF_8).hasContent(picture);
     }
 }
