@@ -7,6 +7,7 @@ import brokerfromscratch.brokers.machine.Stamp;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,8 +24,10 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Maven is a script that writes one draft, and then waits until the test sends it an exit code through a named pipe. */
-@Tag("long")
+/**
+ * Maven is a script that writes one draft if it is asked for drafts, as the book's generator does. Then it waits until the test
+ * sends it an exit code through a named pipe.
+ */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it uses a shell script and a named pipe")
 @DisplayName("lab book, during a build")
@@ -33,8 +36,11 @@ class BookBuildTest {
         #!/bin/sh
         mkdir -p book/target/drafts book/target/site
         mkfifo exit-code
-        printf draft > "book/target/drafts/$(cat book/target/wanted-page.txt)"
+        case " $* " in
+            *' -Dbook.drafts '*) printf draft > "book/target/drafts/$(cat book/target/wanted-page.txt)" ;;
+        esac
         printf finished > book/target/site/index.html
+        printf chapter > book/target/site/chapter.html
         printf index > book/target/site/search-index.js
         echo '[site] 1 of 2 pages'
         read -r code < exit-code
@@ -68,7 +74,7 @@ class BookBuildTest {
     @Test
     @DisplayName("shows a draft and the progress, and then the finished site, for which a second command has waited")
     void finished() throws IOException {
-        assertThat(page(url)).isEqualTo("draft");
+        assertThat(page(url)).as("the first page, during the build").isEqualTo("draft");
         assertThat(restOfLine(lab, "  ")).isEqualTo("1 of 2 pages");
         assertThat(root.resolve("book/target/drafts/outdated.html")).doesNotExist();
         var second = start();
@@ -76,12 +82,14 @@ class BookBuildTest {
 
         Files.writeString(root.resolve("exit-code"), "0");
 
-        assertThat(page(restOfLine(second, "Open in a browser: "))).isEqualTo("finished");
+        assertThat(page(restOfLine(second, "Open in a browser: ") + "chapter.html")).as("a page of the finished book")
+            .isEqualTo("chapter");
         assertThat(page(url + "search-index.js")).isEqualTo("index");
         assertThat(page(url)).isEqualTo("finished");
     }
 
     @Test
+    @Tag("long")
     @DisplayName("exits if the build fails, and doesn't count the site as built")
     void failed() throws Exception {
         Files.writeString(root.resolve("exit-code"), "1");
@@ -91,6 +99,7 @@ class BookBuildTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("ends Maven if it is stopped, and doesn't count the site as built")
     void stopped() throws Exception {
         var maven = lab.children().findFirst().orElseThrow();
@@ -117,7 +126,11 @@ class BookBuildTest {
     }
 
     private static String page(String address) throws IOException {
-        try (var content = URI.create(address).toURL().openStream()) {
+        var connection = (HttpURLConnection) URI.create(address).toURL().openConnection();
+        if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            return "HTTP status " + connection.getResponseCode();
+        }
+        try (var content = connection.getInputStream()) {
             return new String(content.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
