@@ -26,9 +26,12 @@ class PromisedSignaturesCheck {
     private static final Pattern NAME = Pattern.compile("`((?:minibroker|brokerfromscratch)\\.[\\w.]+)`");
     private static final String ONLY_OURS = "Only this project implements it.";
 
+    /** Compares first, because the new list would hide a broken promise. */
     @BeforeAll
     static void atARelease() throws IOException {
         if (System.getProperty("promises.update") != null) {
+            requireReleasedSignatures();
+            requireNoNewAbstractMethod();
             Files.writeString(LIST, String.join("\n", signatures()) + "\n");
         }
     }
@@ -36,6 +39,10 @@ class PromisedSignaturesCheck {
     @Test
     @DisplayName("is still there, with the same signatures")
     void signaturesStay() throws IOException {
+        requireReleasedSignatures();
+    }
+
+    private static void requireReleasedSignatures() throws IOException {
         var today = Set.copyOf(signatures());
 
         assertThat(Files.readAllLines(LIST).stream().filter(line -> !today.contains(line) && !line.contains(REQUIRES)))
@@ -45,6 +52,10 @@ class PromisedSignaturesCheck {
     @Test
     @DisplayName("has no new abstract method, which would break the implementations of other projects")
     void implementationsStay() throws IOException {
+        requireNoNewAbstractMethod();
+    }
+
+    private static void requireNoNewAbstractMethod() throws IOException {
         assertThat(newRequirements(Files.readAllLines(LIST)))
             .as("new abstract methods; give them a default, and see \"What is promised\" in CONTRIBUTING.md").isEmpty();
     }
@@ -65,6 +76,8 @@ class PromisedSignaturesCheck {
         var promised = Files.readAllLines(LIST);
 
         assertThat(namesInManual()).isNotEmpty()
+            .as("labs/tools/lab-proofs/%s is stale; run: mvn -pl labs/tools/lab-proofs -am verify "
+                + "-Dtest=PromisedSignaturesCheck \"-Dpromises.update\"", LIST)
             .allMatch(name -> promised.stream().anyMatch(line -> line.matches(Pattern.quote(name) + "(\\.[A-Z]| ).*")));
     }
 

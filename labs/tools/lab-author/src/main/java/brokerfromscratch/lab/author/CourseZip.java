@@ -20,7 +20,7 @@ final class CourseZip {
         "(?!labs/\\d)(.*/)?target/((libs/)?[^/]+\\.jar|class-path\\.txt)",
         "target/lab/([^/]+\\.stamp|(kafka|connect)-[^/]+/.*)",
         "(book/target/site|slides/target/decks)/.*"));
-    private static final Pattern SCRIPT = Pattern.compile("lab|\\.ci/run|.*\\.sh");
+    private static final Pattern SCRIPT = Pattern.compile("lab|\\.ci/.*|.*\\.sh");
 
     private CourseZip() {}
 
