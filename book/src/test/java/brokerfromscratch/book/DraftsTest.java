@@ -16,9 +16,6 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the real generator until its first report, in a folder of links to the repository. */
-@Tag("long")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it creates symbolic links")
 @DisplayName("A build with drafts")
 class DraftsTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
@@ -28,6 +25,16 @@ class DraftsTest {
     private Path root;
 
     @Test
+    @DisplayName("is what lab book gets from Maven, because the pom passes its option on to the generator")
+    void optionIsPassedOn() {
+        assertThat(ROOT.resolve("book/pom.xml")).content(StandardCharsets.UTF_8)
+            .contains("<argument>-Dbook.drafts=${book.drafts}</argument>");
+    }
+
+    /** Runs the real generator until its first report, in a folder of links to the repository. */
+    @Test
+    @Tag("long")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it creates symbolic links")
     @DisplayName("begins with the wanted chapter, whose text is that of the finished site, and leaves no stamp if it is stopped")
     void wantedFirst() throws IOException {
         for (var part : List.of("book", "labs", "mini-broker", "slides", "solutions", "README.md", "CONTRIBUTING.md")) {
