@@ -79,7 +79,8 @@ class StreamsOnOwnBrokerTest {
 
     /** Processing is at least once, so a topic may have a record more often than the page shows, but no other record. */
     private static void compare(Block block, Block.Exchange exchange, List<String> came) {
-        var difference = block.where(exchange.line()) + "\n" + Answer.difference(exchange.answer(), came);
+        var difference = "%s is stale; edit this block by hand%n%s"
+            .formatted(block.where(exchange.line()), Answer.difference(exchange.answer(), came));
         if (exchange.typed().get(0).startsWith("consume(")) {
             var printed = withoutOffsets(exchange.answer());
             assertThat(withoutOffsets(came)).as("%s", difference).containsSubsequence(printed).isSubsetOf(printed);
