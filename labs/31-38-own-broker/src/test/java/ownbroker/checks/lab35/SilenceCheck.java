@@ -18,8 +18,10 @@ class SilenceCheck {
     @DisplayName("removes it after its session timeout, and keeps the one that sends heartbeats")
     void expires(Brokers brokers, Caller caller) {
         var patient = new Member(caller, "billing", "patient").alone();
+        var dead = new Member(caller, "monitor", "dead").withSessionTimeout(4_000);
         var alive = new Member(caller, "monitor", "alive").withSessionTimeout(3_000).alone();
-        var dead = alive.joinedBy(new Member(caller, "monitor", "dead").withSessionTimeout(4_000));
+        alive.joinedBy(dead);
+        brokers.letExpire(dead.joined().memberId());
         brokers.note("one member has a session timeout of 3 s, and sends heartbeats; the other has 4 s, and is silent");
 
         alive.awaitRebalance("A member that is silent for its session timeout is removed. Each heartbeat begins a new session.");
@@ -34,12 +36,17 @@ class SilenceCheck {
     @Test
     @DisplayName("does not wait for it forever in a rebalance, and does not remove the one that waits")
     void duringRebalance(Brokers brokers, Caller caller) {
-        new Member(caller, "monitor", "dead").withSessionTimeout(4_000).alone();
+        var dead = new Member(caller, "monitor", "dead").withSessionTimeout(4_000);
         var waiting = new Member(caller, "monitor", "waiting").withSessionTimeout(2_000);
-        brokers.note("the first member is silent, with a session timeout of 4 s; the second one has 2 s, and waits in JoinGroup");
+        var join = brokers.withoutDelay(() -> {
+            dead.alone();
+            brokers.note(
+                "the first member is silent, with a session timeout of 4 s; the second one has 2 s, and waits in JoinGroup");
+            return waiting.sendJoin();
+        });
 
-        var joined = waiting.join("The silent member must be removed by a timer, because no request comes meanwhile. The other "
-            + "one stays, because its heartbeats can't reach you while you hold its JoinGroup.");
+        var joined = waiting.finishJoin(join, "The silent member must be removed by a timer, because no request comes meanwhile. "
+            + "The other one stays, because its heartbeats can't reach you while you hold its JoinGroup.");
 
         caller.expect("the number of members", joined.members().size(), 1,
             "The dead member is not a part of the new generation.");
@@ -51,8 +58,8 @@ class SilenceCheck {
     @Test
     @DisplayName("does not wait forever for the plan of a dead leader, and does not remove the one that waits for it")
     void deadLeader(Brokers brokers, Caller caller) {
-        var first = new Member(caller, "monitor", "first").withSessionTimeout(4_000).alone();
         var second = new Member(caller, "monitor", "second").withSessionTimeout(2_000);
+        var first = new Member(caller, "monitor", "first").withSessionTimeout(4_000).alone();
         var join = second.sendJoin();
         first.awaitRebalance("A second member has sent JoinGroup.");
         first.meet(second, join);

@@ -5,24 +5,41 @@ import org.junit.jupiter.api.function.Executable;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Repeats a check that has failed after an unplanned change of leader. Only an attempt that passes makes the check green.
+ * Repeats a check that a slow computer may have disturbed. Only an attempt that passes makes the check green.
  *
- * @param isExcused says after a failure whether such a change may have caused it
+ * @param isExcused says after a failure whether the disturbance has happened and may have caused it
  * @param isBusy    says whether other programs keep the computer busy
  */
-record Attempts(BooleanSupplier isExcused, BooleanSupplier isBusy) {
+record Attempts(Disturbance disturbance, BooleanSupplier isExcused, BooleanSupplier isBusy) {
     static final int MOST = 3;
-    /** {@code lab} knows the first words of this message, and ends with no result instead of skipping the check. */
-    private static final String TOO_BUSY = "the computer is busy, and the leader changed in each of " + MOST + " attempts";
+    /** {@code lab} knows these first words of a message, and ends with no result instead of skipping the check. */
+    private static final String TOO_BUSY = "the computer is busy, and ";
+
+    enum Disturbance {
+        ELECTION("the leader changed", "The leader changed by itself, perhaps because a node was slow",
+            "The leader changed in each attempt, although the computer isn't busy. What delays heartbeats?"),
+        LATE_CLIENT("the check's own client was late", "The check's own client was late, perhaps because the computer was busy",
+            "The check's own client was late in each attempt, although the computer isn't busy. Is a response slow?");
+
+        private final String event;
+        private final String reasonToRepeat;
+        private final String onIdleComputer;
+
+        Disturbance(String event, String reasonToRepeat, String onIdleComputer) {
+            this.event = event;
+            this.reasonToRepeat = reasonToRepeat;
+            this.onIdleComputer = onIdleComputer;
+        }
+    }
 
     static boolean isWithoutVerdict(Throwable thrown) {
-        return TOO_BUSY.equals(thrown.getMessage());
+        return thrown instanceof TestAbortedException && String.valueOf(thrown.getMessage()).startsWith(TOO_BUSY);
     }
 
     /** @param another runs the check on new nodes */
     void run(Executable first, Executable another) throws Throwable {
         for (int attempt = 1; !passes(attempt == 1 ? first : another, attempt == MOST); attempt++) {
-            System.out.println("The leader changed by itself, perhaps because a node was slow, so this check began again.");
+            System.out.println(disturbance.reasonToRepeat + ", so this check began again.");
         }
     }
 
@@ -37,9 +54,9 @@ record Attempts(BooleanSupplier isExcused, BooleanSupplier isBusy) {
             } else if (!isLast) {
                 return false;
             } else if (isBusy.getAsBoolean()) {
-                throw new TestAbortedException(TOO_BUSY, failure);
+                throw new TestAbortedException(TOO_BUSY + disturbance.event + " in each of " + MOST + " attempts", failure);
             }
-            System.out.println("The leader changed in each attempt, although the computer isn't busy. What delays heartbeats?");
+            System.out.println(disturbance.onIdleComputer);
             throw failure;
         }
     }

@@ -45,6 +45,7 @@ public final class Brokers {
     private final Elections elections = new Elections();
     private final List<Runnable> closers = new ArrayList<>();
     private final Thread cleanUp = new Thread(() -> programs.values().forEach(JudgedNode::kill), "ending");
+    private Stalls stalls;                          // null unless they are measured
     private volatile AdvertisedVersions advertisedVersions;             // null until the first nodes listen
 
     Brokers(int count) {
@@ -182,7 +183,7 @@ public final class Brokers {
     /** Returns true if such an election may explain a failure. A program that ends, hangs or keeps electing has no excuse. */
     boolean wasDisturbed() {
         var hasChanged = Patience.atMost(TIME_TO_REPORT, elections::hadUnplannedChange);
-        if (!hasChanged || openStub().isPresent() || programs.values().stream().anyMatch(JudgedNode::hasEnded)) {
+        if (!hasChanged || isProgramAtFault()) {
             return false;
         }
         if (!hasMajority()) {
@@ -192,14 +193,56 @@ public final class Brokers {
         return Patience.atMost(Elections.STEADY.multipliedBy(2), () -> elections.haveEnded(awake()));
     }
 
-    /** Kills the nodes first, so that their own load doesn't count. */
+    private boolean isProgramAtFault() {
+        return openStub().isPresent() || programs.values().stream().anyMatch(JudgedNode::hasEnded);
+    }
+
+    /** Kills the nodes before it measures, so that their own load doesn't count. */
     boolean isComputerBusy() {
+        if (stalledMs() >= Stalls.HARMFUL_MS) {
+            return true;
+        }
         programs.values().forEach(JudgedNode::kill);
         return Examination.isBusy();
     }
 
     private boolean hasMajority() {
         return awake().size() > programs.size() / 2;
+    }
+
+    // ---- delays of the check's own clients ----
+
+    void measureStalls() {
+        stalls = new Stalls(Brokers::nowMs);
+        atTheEnd(stalls.start());
+    }
+
+    long stalledMs() {
+        return stalls == null ? 0 : stalls.totalMs();
+    }
+
+    /** Returns true if such a delay may explain a failure. */
+    boolean wasClientLate() {
+        return (stalledMs() >= Stalls.HARMFUL_MS || transcript.memberDelays().wasAnyLate()) && !isProgramAtFault();
+    }
+
+    /** Declares that a group member misses its timeout on purpose, so that its next request excuses no failure. */
+    public void letExpire(String memberId) {
+        transcript.memberDelays().forget(memberId);
+    }
+
+    /** Runs requests between which a delay would let a wrong broker pass. If this process stalls, the check begins again. */
+    public <T> T withoutDelay(Supplier<T> requests) {
+        var beforeMs = stalledMs();
+        var result = requests.get();
+        if (stalledMs() - beforeMs >= Stalls.HARMFUL_MS) {
+            throw new AssertionError("The check's own process stood still between two requests.");
+        }
+        return result;
+    }
+
+    static long nowMs() {
+        return Duration.ofNanos(System.nanoTime()).toMillis();
     }
 
     // ---- waiting ----

@@ -208,7 +208,11 @@ public final class Caller {
     /** Fails if a request that has to wait is answered within this time. */
     public void expectSilence(String what, Exchange exchange, Duration time, String why) {
         last = exchange;
+        var stalledMs = brokers.stalledMs();
         var isAnswered = brokers.happensWithin(time, exchange::isAnswered);
+        if (!isAnswered && brokers.stalledMs() > stalledMs) {
+            isAnswered = brokers.happensWithin(time, exchange::isAnswered);     // the response may be waiting in a socket
+        }
         expect(what, exchange.responseInWords(), !isAnswered, "no response yet", why);
     }
 

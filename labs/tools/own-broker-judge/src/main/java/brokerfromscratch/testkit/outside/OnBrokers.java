@@ -1,11 +1,13 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.testkit.outside.Attempts.Disturbance;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.lang.reflect.Method;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +23,7 @@ import org.opentest4j.TestAbortedException;
 /**
  * Gives each check of a class new nodes of the program that is judged. A check can ask for {@link Brokers} and for a
  * {@link Caller} as parameters. If it fails, the last requests and the end of the program's output are printed.
+ * A check on one node begins again on a new one if it fails after its own client was late.
  */
 @Documented
 @Target(ElementType.TYPE)
@@ -48,19 +51,28 @@ public @interface OnBrokers {
             brokers.startAll();
             if (settings(context).needsSteadyLeader()) {
                 brokers.followElections();
+            } else if (settings(context).value() == 1) {
+                brokers.measureStalls();
             }
         }
 
         @Override
         public void interceptTestMethod(Invocation<Void> check, ReflectiveInvocationContext<Method> call,
                 ExtensionContext context) throws Throwable {
-            var attempts = new Attempts(() -> settings(context).needsSteadyLeader() && brokers(context).wasDisturbed(),
-                () -> brokers(context).isComputerBusy());
-            attempts.run(check::proceed, () -> {
+            attempts(context).run(check::proceed, () -> {
                 brokers(context).end(false);
                 beforeEach(context);
                 context.getExecutableInvoker().invoke(call.getExecutable(), context.getRequiredTestInstance());
             });
+        }
+
+        private static Attempts attempts(ExtensionContext context) {
+            BooleanSupplier isBusy = () -> brokers(context).isComputerBusy();
+            if (settings(context).needsSteadyLeader()) {
+                return new Attempts(Disturbance.ELECTION, () -> brokers(context).wasDisturbed(), isBusy);
+            }
+            return new Attempts(Disturbance.LATE_CLIENT, () -> settings(context).value() == 1 && brokers(context).wasClientLate(),
+                isBusy);
         }
 
         @Override

@@ -42,7 +42,7 @@ record QuorumPoller(int node, JudgedNode program, Elections elections) {
     }
 
     private void note(DescribeQuorumResponseData response) {
-        var nowMs = Duration.ofNanos(System.nanoTime()).toMillis();
+        var nowMs = Brokers.nowMs();
         response.topics().stream().flatMap(topic -> topic.partitions().stream())
             .filter(log -> log.errorCode() == Errors.NONE.code())
             .forEach(log -> elections.reported(node, new Elections.Report(log.leaderEpoch(), log.leaderId(), nowMs)));

@@ -30,6 +30,7 @@ final class Transcript {
     }
 
     private final ResponseValidator validator;
+    private final MemberDelays memberDelays = new MemberDelays(Brokers::nowMs);
     private final LinkedList<Line> lines = new LinkedList<>();
     private final Map<String, Line> lastOfClient = new TreeMap<>();
     private Exchange blamed;
@@ -40,7 +41,12 @@ final class Transcript {
         this.validator = validator;
     }
 
+    MemberDelays memberDelays() {
+        return memberDelays;
+    }
+
     synchronized void add(Exchange exchange) {
+        memberDelays.sent(exchange.request);
         add(new Line(exchange, null));
     }
 
@@ -67,6 +73,7 @@ final class Transcript {
     }
 
     synchronized void answered(Exchange exchange, AbstractResponse response) {
+        memberDelays.answered(exchange.request, response.data());
         try {
             if (isValidating) {
                 validator.judge(exchange, response);

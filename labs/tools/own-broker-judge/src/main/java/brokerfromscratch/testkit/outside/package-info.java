@@ -14,7 +14,8 @@
  * just hangs. Therefore each wait of a check ends as soon as the validator has found one, or a program has ended.
  *
  * <p>A slow computer can cause an election that a half-built broker doesn't survive. A QuorumPoller per node reports to
- * Elections, and after such an election, Attempts repeats the check.
+ * Elections, and after such an election, Attempts repeats the check. It can also make the check's own client miss a timeout.
+ * On one node, Stalls and MemberDelays measure that, with the same consequence.
  *
  * <p>The Examination of lab 38 plays schedules of Moves, each in a ScheduleRun. There, the clients are a Workload, and the
  * History judges in place of the validator. The nodes reach each other through the Network, which moves can cut.

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.outside;
 
+import static brokerfromscratch.testkit.outside.Attempts.Disturbance.ELECTION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,7 @@ class AttemptsTest {
     @Test
     @DisplayName("is green if its next attempt passes")
     void passesLater() throws Throwable {
-        new Attempts(() -> true, () -> false).run(this::fail, () -> runs++);
+        new Attempts(ELECTION, () -> true, () -> false).run(this::fail, () -> runs++);
 
         assertThat(runs).isEqualTo(2);
     }
@@ -22,14 +23,16 @@ class AttemptsTest {
     @Test
     @DisplayName("is red as soon as it fails without one, even on a busy computer")
     void wrongAnswer() {
-        assertThatThrownBy(() -> new Attempts(() -> runs == 1, () -> true).run(this::fail, this::fail)).hasMessage("failure 2");
+        assertThatThrownBy(() -> new Attempts(ELECTION, () -> runs == 1, () -> true).run(this::fail, this::fail))
+            .hasMessage("failure 2");
     }
 
     @Test
     @DisplayName("in each attempt is red on an idle computer, and not judged on a busy one")
     void always() {
-        assertThatThrownBy(() -> new Attempts(() -> true, () -> false).run(this::fail, this::fail)).hasMessage("failure 3");
-        assertThatThrownBy(() -> new Attempts(() -> true, () -> true).run(this::fail, this::fail))
+        assertThatThrownBy(() -> new Attempts(ELECTION, () -> true, () -> false).run(this::fail, this::fail))
+            .hasMessage("failure 3");
+        assertThatThrownBy(() -> new Attempts(ELECTION, () -> true, () -> true).run(this::fail, this::fail))
             .isInstanceOf(TestAbortedException.class).hasMessageStartingWith("the computer is busy");
     }
 
