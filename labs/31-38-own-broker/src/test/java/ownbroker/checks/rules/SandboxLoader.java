@@ -7,11 +7,15 @@ import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.FieldVisitor;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
-/** Defines your classes again, so that they call {@link StandIns} for the clock and the disk. Breakpoints in them still work. */
+/**
+ * Defines your classes again, so that they call {@link StandIns} for the clock and the disk. Breakpoints in them still work.
+ * Their instance fields lose {@code final}, because tests set some of them and newer JDKs object if reflection sets a final one.
+ */
 final class SandboxLoader extends ClassLoader {
     private static final String STAND_INS = Type.getInternalName(StandIns.class);
     private static final String ANY_CLASS = "";
@@ -60,6 +64,12 @@ final class SandboxLoader extends ClassLoader {
     private static byte[] rewritten(String className, byte[] original) {
         var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         new ClassReader(original).accept(new ClassVisitor(Opcodes.ASM9, writer) {
+            @Override
+            public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
+                var isStatic = (access & Opcodes.ACC_STATIC) != 0;
+                return super.visitField(isStatic ? access : access & ~Opcodes.ACC_FINAL, name, descriptor, signature, value);
+            }
+
             @Override
             public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
                 return new CallsStandIns(className, name, super.visitMethod(access, name, descriptor, signature, thrown));

@@ -108,7 +108,11 @@ record Yours(Object object, Object lock) {
         return read(field, Map.class);
     }
 
+    /** Refuses a final field on every JDK, so that no test works only on the older ones. See {@link SandboxLoader}. */
     void write(String field, Object value) {
+        if (Modifier.isFinal(field(field).getModifiers())) {
+            throw new IllegalStateException("a test can't set the final field " + nameOf(object.getClass(), field));
+        }
         try {
             field(field).set(object, value);
         } catch (IllegalAccessException e) {
