@@ -236,7 +236,7 @@ final class StepView implements WatchView {
         var step = standing.step().filter(open -> atStep || !standing.isDone()).map(LabFile.Step::number).orElse(0);
         var holding = standing.holding();
         var chapter = Chapter.withoutRules(lab, each -> holding.contains(Standing.green(each)));
-        var must = step == 0 ? "" : standing.report().next().map(CheckResult::broken).orElse("");
+        var must = step == 0 ? "" : standing.next().map(CheckResult::broken).orElse("");
         return WatchPages.chapter(lab, chapter, step, must, atStep);
     }
 

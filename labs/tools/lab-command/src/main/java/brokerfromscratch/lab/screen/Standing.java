@@ -77,10 +77,16 @@ public record Standing(LabReport report, Requirements page, Set<String> before) 
             .orElse(!holding.contains(green(step.number())))).findFirst();
     }
 
+    /** Returns the check to work on. Unwritten code comes in the order of the page, which can differ from that of the checks. */
+    public Optional<CheckResult> next() {
+        return report.next().map(first -> first.failed() ? first : marks(first.step()).stream().map(RequirementMark::check)
+            .filter(check -> check.status() == Status.TODO).findFirst().orElse(first));
+    }
+
     /** Returns the name of the requirement to work on: that of the next check, or else the first open one that isn't folded. */
     Optional<String> nextRequirement(int step) {
         var met = marks(step).stream().filter(mark -> mark.check().passed()).map(RequirementMark::name).toList();
-        return report.next().map(CheckResult::broken).filter(name -> page.words(name).isPresent() && !page.isFolded(name))
+        return next().map(CheckResult::broken).filter(name -> page.words(name).isPresent() && !page.isFolded(name))
             .or(() -> page.openIn(step).filter(name -> !met.contains(name)).findFirst());
     }
 

@@ -72,7 +72,7 @@ public record StepScreen(Standing standing, Window window, boolean offersMoment)
                 : window.text(Tone.STRONG, "All core steps are green. Now the moment:\n  " + report().lab().moment());
             return window.cut(Line.joined(greenSteps(), unfoldedRules(), moment), window.room(keys()));
         }
-        return report().next().map(this::unwritten).orElseGet(() -> layout().with(greenSteps()));
+        return standing.next().map(this::unwritten).orElseGet(() -> layout().with(greenSteps()));
     }
 
     // ---- the step ----
@@ -88,7 +88,7 @@ public record StepScreen(Standing standing, Window window, boolean offersMoment)
         var next = standing.nextRequirement(step.number());
         var goal = page.promiseOf(step.number()).map("Your promise: "::concat)
             .or(() -> next.flatMap(page::words).map("Next:  your code must %s."::formatted))
-            .or(() -> report().next().filter(page::showsTitleOf).map(check -> "Next check:  " + check.title() + "."));
+            .or(() -> standing.next().filter(page::showsTitleOf).map(check -> "Next check:  " + check.title() + "."));
         return Line.joined(List.of(heading(step)), window.text(Tone.STRONG, goal.stream().toList()),
             window.text(Tone.PLAIN, page.toolsOf(step.number(), next.orElse("")).stream().map("  * "::concat).toList()));
     }

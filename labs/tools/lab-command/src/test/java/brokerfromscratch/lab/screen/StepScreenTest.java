@@ -45,6 +45,13 @@ class StepScreenTest {
     }
 
     @Test
+    @DisplayName("begins with the first requirement of the page, even if the first check belongs to another")
+    void orderOfThePage() {
+        assertThat(after(check(1, "scan-torn", TODO), check(1, "scan-all", TODO)))
+            .contains("Next:  your code must " + FIRST, "to write   message of scan-all");
+    }
+
+    @Test
     @DisplayName("ticks off a requirement once, and not at all while an example fails")
     void wins() {
         assertThat(after(PASSED, FAILED, FAILED, TODO)).doesNotContain(FIRST)
