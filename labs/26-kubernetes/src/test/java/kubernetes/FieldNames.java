@@ -1,5 +1,6 @@
 package kubernetes;
 
+import brokerfromscratch.testkit.check.UnreadableFile;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,7 +86,8 @@ final class FieldNames {
         return false;
     }
 
-    static AssertionError wrong(Value at, String message) {
-        return new AssertionError("%s:%d: %s".formatted(Manifest.FILE, at.line(), message));
+    /** Returns a failure of the whole file, which belongs to no step. */
+    static UnreadableFile wrong(Value at, String message) {
+        return new UnreadableFile(at.withPlace(message));
     }
 }

@@ -52,8 +52,9 @@ final class FieldValues {
     }
 
     static void requireNamespace(Value name) {
-        require(!name.isText() || name.isMissing() || name.text().matches(NAME), name,
-            "the name of a namespace can have only small letters, digits and hyphens.");
+        if (name.isText() && !name.isMissing() && !name.text().matches(NAME)) {
+            throw FieldNames.wrong(name, "the name of a namespace can have only small letters, digits and hyphens.");
+        }
     }
 
     static void requireAccessMode(Value mode) {
@@ -81,7 +82,7 @@ final class FieldValues {
 
     static void require(boolean holds, Value at, String message) {
         if (!holds) {
-            throw FieldNames.wrong(at, message);
+            throw new AssertionError(at.withPlace(message));
         }
     }
 }

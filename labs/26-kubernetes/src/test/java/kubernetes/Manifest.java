@@ -2,6 +2,7 @@ package kubernetes;
 
 import static minibroker.runtime.TodoError.todo;
 
+import brokerfromscratch.testkit.check.UnreadableFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -60,7 +61,7 @@ final class Manifest {
 
     private Manifest(String text, String kubectlNamespace) {
         if (text.isBlank()) {
-            throw new AssertionError(FILE + " is empty. `./lab reset 26` restores it.");
+            throw new UnreadableFile(FILE + " is empty. `./lab reset 26` restores it.");
         }
         this.text = text;
         this.kubectlNamespace = kubectlNamespace;
@@ -78,7 +79,7 @@ final class Manifest {
     static Manifest yours() {
         var other = System.getProperty(OTHER_FILE);
         if (all().size() == 1 && System.getProperty("lab.output") != null) {             // `lab check` sets it
-            throw new AssertionError(FILE + " is missing, and the finished one would be checked. `./lab reset 26` restores it.");
+            throw new UnreadableFile(FILE + " is missing, and the finished one would be checked. `./lab reset 26` restores it.");
         }
         return new Manifest(textOf(other == null ? all().get(0) : url(Path.of(other))));
     }
@@ -122,18 +123,18 @@ final class Manifest {
             return StreamSupport.stream(new Yaml().composeAll(new StringReader(text)).spliterator(), false)
                 .map(node -> new Value(Value.line(node), node)).toList();
         } catch (ReaderException e) {                  // in UTF-16, there is a zero beside each letter
-            throw new AssertionError(("%s is not saved as UTF-8, or has a character that YAML does not allow (U+%04X). "
+            throw new UnreadableFile(("%s is not saved as UTF-8, or has a character that YAML does not allow (U+%04X). "
                 + "Most editors show the encoding at the bottom of the window.").formatted(FILE, e.getCodePoint()));
         } catch (MarkedYAMLException e) {
             var space = text.indexOf(NO_BREAK_SPACE);
             if (space >= 0) {
-                throw new AssertionError("%s:%d: there is a no-break space, as in text from a web page. Type a normal space instead."
-                    .formatted(FILE, text.substring(0, space).lines().count()));
+                throw new UnreadableFile(("%s:%d: there is a no-break space, as in text from a web page. "
+                    + "Type a normal space instead.").formatted(FILE, text.substring(0, space).lines().count()));
             }
             var problem = e.getProblem().contains("TAB") ? "there is a tab. YAML allows only spaces before a key."
                 : e.getProblem().contains("'@'") ? "in YAML, no word may begin with @. Write it in quotes: \"@probe\""
                 : "this is not YAML: " + e.getProblem() + ". Is the indentation right?";
-            throw new AssertionError("%s:%d: %s".formatted(FILE, e.getProblemMark().getLine() + 1, problem));
+            throw new UnreadableFile("%s:%d: %s".formatted(FILE, e.getProblemMark().getLine() + 1, problem));
         }
     }
 

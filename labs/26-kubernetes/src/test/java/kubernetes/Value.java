@@ -44,7 +44,11 @@ record Value(int line, Node node) {
     }
 
     private static Entry entry(NodeTuple field) {
-        return new Entry(((ScalarNode) field.getKeyNode()).getValue(), new Value(line(field.getKeyNode()), field.getValueNode()));
+        var value = new Value(line(field.getKeyNode()), field.getValueNode());
+        if (field.getKeyNode() instanceof ScalarNode key) {
+            return new Entry(key.getValue(), value);
+        }
+        throw FieldNames.wrong(value, "a field needs a name here. Is there one bracket too many?");
     }
 
     /** The elements of a list; none if it is something else. */
@@ -80,6 +84,11 @@ record Value(int line, Node node) {
 
     int number(int otherwise) {
         return text() == null || !text().matches("\\d{1,9}") ? otherwise : Integer.parseInt(text());
+    }
+
+    /** Puts the file and the line before a message. */
+    String withPlace(String message) {
+        return "%s:%d: %s".formatted(Manifest.FILE, line, message);
     }
 
     static int line(Node node) {

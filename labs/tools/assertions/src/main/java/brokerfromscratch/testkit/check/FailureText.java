@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/** Describes a failed check as a map of texts: kind, message, expected, got, suspicion, broken, timeout. */
+/** Describes a failed check as a map of texts: kind, message, expected, got, suspicion, broken, timeout, unreadable. */
 public final class FailureText {
     private static final String TODO = "minibroker.runtime.TodoError";
 
@@ -43,6 +43,7 @@ public final class FailureText {
         }
         BrokenRequirement.of(failure).ifPresent(name -> text.put("broken", name));
         text.put("timeout", String.valueOf(isTimeout(failure)));
+        text.put("unreadable", String.valueOf(failure instanceof UnreadableFile));
         return text;
     }
 

@@ -144,9 +144,10 @@ final class CheckInProgress {
         if (todo != null) {
             return check.ended(Status.TODO, todo).in(learner.in(failure));
         }
-        return check.ended(Status.FAILED, text.get("message")).in(learner.in(failure))
+        var result = check.ended(Status.FAILED, text.get("message")).in(learner.in(failure))
             .breaking(text.getOrDefault("broken", check.must()))
             .comparing(text.get("expected"), text.get("got")).suspecting(text.getOrDefault("suspicion", ""));
+        return "true".equals(text.get("unreadable")) ? result.withUnreadableFile() : result;
     }
 
     /** Finds the message of a todo in the output of a broker in another process. */

@@ -22,10 +22,12 @@ import java.util.List;
  * @param unshown   the number of bytes that were not captured
  * @param broken    the requirement that its failure names; usually, and without a failure, it is {@code must}
  * @param earlierLab the number of the lab from which it is repeated, in labs 32 to 38; otherwise empty
+ * @param isFileUnreadable true if it failed because it couldn't read a file of the learner, such as a manifest
  */
 public record CheckResult(String className, String method, String title, String must, boolean isReview, int step,
         boolean isMoment, Status status, String message, String expected, String got, String suspicion, List<String> where,
-        List<String> output, long unshown, double seconds, String broken, String earlierLab) implements Serializable {
+        List<String> output, long unshown, double seconds, String broken, String earlierLab, boolean isFileUnreadable)
+        implements Serializable {
     static final String TOOK_TOO_LONG = "it had not finished after";
     /** Begins the message of a check that cannot run on this system. It counts as passed, so that it blocks nobody. */
     static final String SKIPPED = "skipped: ";
@@ -35,7 +37,7 @@ public record CheckResult(String className, String method, String title, String 
             Status status, String message, String expected, String got, String suspicion, List<String> where, List<String> output,
             long unshown, double seconds) {
         this(className, method, title, must, isReview, step, isMoment, status, message, expected, got, suspicion, where, output,
-            unshown, seconds, must, "");
+            unshown, seconds, must, "", false);
     }
 
     /** A check that has not run yet. */
@@ -84,17 +86,22 @@ public record CheckResult(String className, String method, String title, String 
     private CheckResult withFinding(Status status, String message, String expected, String got, String suspicion,
             List<String> where) {
         return new CheckResult(className, method, title, must, isReview, step, isMoment, status, message, expected, got,
-            suspicion, where, output, unshown, seconds, broken, earlierLab);
+            suspicion, where, output, unshown, seconds, broken, earlierLab, isFileUnreadable);
     }
 
     private CheckResult withRun(List<String> output, long unshown, double seconds) {
         return new CheckResult(className, method, title, must, isReview, step, isMoment, status, message, expected, got,
-            suspicion, where, output, unshown, seconds, broken, earlierLab);
+            suspicion, where, output, unshown, seconds, broken, earlierLab, isFileUnreadable);
     }
 
     CheckResult breaking(String broken) {
         return new CheckResult(className, method, title, must, isReview, step, isMoment, status, message, expected, got,
-            suspicion, where, output, unshown, seconds, broken, earlierLab);
+            suspicion, where, output, unshown, seconds, broken, earlierLab, isFileUnreadable);
+    }
+
+    CheckResult withUnreadableFile() {
+        return new CheckResult(className, method, title, must, isReview, step, isMoment, status, message, expected, got,
+            suspicion, where, output, unshown, seconds, broken, earlierLab, true);
     }
 
     /** True if it has failed because of another requirement than its own, so that its title would mislead. */
@@ -111,7 +118,7 @@ public record CheckResult(String className, String method, String title, String 
     public CheckResult fromLab(String earlier) {
         var titleThere = "Lab %s, %s: %s".formatted(earlier, isMoment ? "the moment" : "step " + step, title);
         return new CheckResult(className, method, titleThere, must, false, 0, true, status, message, expected, got, suspicion,
-            where, output, unshown, seconds, broken, earlier);
+            where, output, unshown, seconds, broken, earlier, isFileUnreadable);
     }
 
     /** True for a result of {@link #fromLab}. */

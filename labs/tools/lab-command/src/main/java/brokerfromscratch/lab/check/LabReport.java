@@ -97,6 +97,13 @@ public record LabReport(LabFile lab, Judge judge, Problem problem, List<CheckRes
             .map(check -> check.isMoment() && check.passed() ? check.printing(List.of(), 0) : check).toList(), seconds, sources);
     }
 
+    /** If a check couldn't read a file, returns a report like that of a compile error, without results. Otherwise this one. */
+    public LabReport withUnreadableFileAsProblem() {
+        return checks.stream().filter(CheckResult::isFileUnreadable).findFirst()
+            .map(check -> new Problem(Problem.Kind.FILE_UNREADABLE, check.message().lines().toList()))
+            .map(unreadable -> new LabReport(lab, judge, unreadable, List.of(), seconds, sources)).orElse(this);
+    }
+
     /** True if the moment has run and did not pass. */
     public boolean isMomentRed() {
         return ofMoment().stream().anyMatch(check -> check.status() != Status.NOT_RUN && !check.passed());

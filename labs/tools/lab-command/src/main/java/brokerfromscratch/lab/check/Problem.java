@@ -12,7 +12,9 @@ import java.util.stream.Stream;
  */
 public record Problem(Kind kind, List<String> lines, String inShort) implements Serializable {
     public enum Kind {
-        DOES_NOT_COMPILE, FILE_MISSING, WRONG_PACKAGE, MEMBER_CHANGED, NOT_YOURS, CHECKS_DO_NOT_COMPILE, CANNOT_BEGIN
+        DOES_NOT_COMPILE, FILE_MISSING, WRONG_PACKAGE, MEMBER_CHANGED, NOT_YOURS, CHECKS_DO_NOT_COMPILE, CANNOT_BEGIN,
+        /** Only {@code lab watch} shows it, see {@link LabReport#withUnreadableFileAsProblem}. */
+        FILE_UNREADABLE
     }
 
     public Problem {
@@ -32,6 +34,7 @@ public record Problem(Kind kind, List<String> lines, String inShort) implements 
             case MEMBER_CHANGED -> "Something that other code uses has changed";
             case NOT_YOURS -> "One of the lab's classes is missing";
             case CANNOT_BEGIN -> "A file or folder that the checks need cannot be used";
+            case FILE_UNREADABLE -> "Your file cannot be read yet";
         };
     }
 

@@ -44,7 +44,7 @@ record Outcome(String problem, List<Check> checks, boolean isDoubtful) {
         var heading = switch (problem.kind()) {
             case DOES_NOT_COMPILE -> "It does not compile: ";
             case CHECKS_DO_NOT_COMPILE -> "The checks do not compile: ";
-            case FILE_MISSING, WRONG_PACKAGE, MEMBER_CHANGED, NOT_YOURS, CANNOT_BEGIN -> "No check could run: ";
+            case FILE_MISSING, WRONG_PACKAGE, MEMBER_CHANGED, NOT_YOURS, CANNOT_BEGIN, FILE_UNREADABLE -> "No check could run: ";
         };
         return stopped(heading + problem.lines().stream().map(Outcome::cut).filter(line -> !line.equals("^"))
             .collect(Collectors.joining(" | ")));

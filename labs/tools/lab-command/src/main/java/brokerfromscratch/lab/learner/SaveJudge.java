@@ -162,12 +162,17 @@ final class SaveJudge {
             }
             save(report);
             store(tested, () -> ResultsFile.write(report, work));
-            publish.accept(tested.with(Checks.of(job, report, Optional.empty())).with(project.outlook(tested.quick()))
+            publish.accept(tested.with(shown(report, Optional.empty())).with(project.outlook(tested.quick()))
                 .withRemarks(lab.differences(lab.sourceRoot(), report)).at(Stage.CHECKED));
         }
 
         private void save(LabReport report) {
-            store(tested, () -> update.save(report));
+            store(tested, () -> update.save(report.withUnreadableFileAsProblem()));
+        }
+
+        /** An editor may save half a word. That fails every check in results.json, but it must not move the learner. */
+        private Checks shown(LabReport report, Optional<CheckResult> running) {
+            return Checks.of(job, report.withUnreadableFileAsProblem(), running);
         }
 
         @Override
@@ -188,7 +193,7 @@ final class SaveJudge {
 
         @Override
         public void started(CheckResult check, LabReport soFar) {
-            publish.accept(tested.with(Checks.of(job, soFar, Optional.of(check))));
+            publish.accept(tested.with(shown(soFar, Optional.of(check))));
         }
 
         @Override

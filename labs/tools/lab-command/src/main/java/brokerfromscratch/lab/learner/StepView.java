@@ -44,6 +44,7 @@ final class StepView implements WatchView {
     private final Path holdingFile;         // so that a new start does not celebrate old wins
     private LabReport report;
     private Standing standing;              // after the last report whose code compiled
+    private boolean isRepaired;             // the last result was a problem that is gone, and the next one isn't there yet
     private List<String> differences = List.of();
     private QuickResult quick = QuickResult.NONE;
 
@@ -66,6 +67,10 @@ final class StepView implements WatchView {
     public Optional<Page> advance(Findings before, Findings found, Optional<Page> open) {
         var isTaskSolved = quick.needsWork() && found.quick().hasRun() && !found.quick().needsWork();
         quick = found.quick();
+        if (!hasReport(found) && hasRepair(found)) {
+            forgetProblem();
+            return open.filter(page -> page.kind() != Page.Kind.REPORT);
+        }
         if (!hasReport(found) || found.part() == before.part()) {
             return isTaskSolved ? Optional.empty() : open;
         }
@@ -78,7 +83,18 @@ final class StepView implements WatchView {
         return standing.isWin() || hasFinished ? Optional.empty() : open.filter(page -> page.kind() != Page.Kind.REPORT);
     }
 
+    private boolean hasRepair(Findings found) {
+        return report.problem() != null && found.checks().filter(checks -> checks.disproves(report.problem())).isPresent();
+    }
+
+    private void forgetProblem() {
+        isRepaired = true;
+        report = standing.report();
+        differences = List.of();
+    }
+
     private void remember(Findings found, Set<String> heldBefore) {
+        isRepaired = false;
         report = found.checks().orElseThrow().report();
         standing = new Standing(report.problem() == null ? report : standing.report(), standing.page(), heldBefore);
         differences = found.remarks();
@@ -113,6 +129,9 @@ final class StepView implements WatchView {
         }
         if (showsQuickTests(found)) {
             return screen.ofQuickTests(quick.report(), offers(hasReport(found) && standing.isDone()));
+        }
+        if (isRepaired) {
+            return screen.afterRepair();
         }
         return report.problem() != null ? screen.ofProblem(report.problem(), differences)
             : screen.ofChecks(differences, standing.isDone() ? offers(true) : List.of(), isFinished());

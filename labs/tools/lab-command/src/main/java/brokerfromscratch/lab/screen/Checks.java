@@ -3,6 +3,7 @@ package brokerfromscratch.lab.screen;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.Status;
 import java.util.Optional;
 
@@ -36,6 +37,12 @@ public record Checks(LabReport report, Optional<CheckResult> running, long wante
 
     public Optional<String> lastGreenLab() {
         return report.greenEarlierLabs().stream().reduce((first, second) -> second);
+    }
+
+    /** Returns true once this run has shown that the problem of an earlier save is gone. */
+    public boolean disproves(Problem earlier) {
+        // The compiler runs before the first check, but a manifest is read during it.
+        return report.problem() == null && (earlier.kind() != Problem.Kind.FILE_UNREADABLE || ended() > 0);
     }
 
     long ended() {

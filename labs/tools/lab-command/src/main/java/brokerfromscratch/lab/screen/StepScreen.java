@@ -39,6 +39,10 @@ public record StepScreen(Standing standing, Window window, boolean offersMoment)
         return layout().withProblem(problem, differences);
     }
 
+    public List<Line> afterRepair() {
+        return layout().with(window.text(Tone.FAINT, "The error is gone."));
+    }
+
     public List<Line> withoutVerdict(List<String> why) {
         return layout().withoutVerdict(why);
     }

@@ -61,6 +61,21 @@ class CheckEngineTest {
     }
 
     @Test
+    @DisplayName("fail if they can't read a file, and tell that from a wrong result")
+    void unreadableFile() throws IOException {
+        lab.check("CountCheck", "@Step(1)", """
+            wrong throw new AssertionError("tally.yaml:3: too few");
+            typo throw new UnreadableFile("tally.yaml:7: this is not YAML");
+            """);
+
+        var report = engine.check(lab.job());
+
+        assertThat(report.problem()).isNull();
+        assertThat(report.checks()).allMatch(CheckResult::failed).extracting(CheckResult::isFileUnreadable)
+            .containsExactly(false, true);
+    }
+
+    @Test
     @DisplayName("stop waiting for another command when they are cancelled, and run nothing")
     void cancelledWhileWaiting() {
         var asked = new AtomicInteger();

@@ -136,7 +136,7 @@ class StepScreenTest {
     @DisplayName("names the class of a failed check, and the requirement that its assertion names")
     void anotherRequirement() {
         var failed = new CheckResult("A", "a", "its title", "scan-all", false, 1, false, FAILED, "a value", "1", "2", "",
-            List.of(), List.of(), 0, 0, "scan-torn", "");
+            List.of(), List.of(), 0, 0, "scan-torn", "", false);
 
         assertThat(after(failed, check(1, "scan-torn", PASSED))).doesNotContain(FIRST, "its title")
             .contains("0 of 2", "your code must return false at an incomplete header", "Failing check:  A.a");
