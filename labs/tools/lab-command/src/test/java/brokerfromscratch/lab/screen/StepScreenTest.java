@@ -45,6 +45,13 @@ class StepScreenTest {
     }
 
     @Test
+    @DisplayName("begins with the first requirement of the page, even if the first check belongs to another")
+    void orderOfThePage() {
+        assertThat(after(check(1, "scan-torn", TODO), check(1, "scan-all", TODO)))
+            .contains("Next:  your code must " + FIRST, "to write   message of scan-all");
+    }
+
+    @Test
     @DisplayName("ticks off a requirement once, and not at all while an example fails")
     void wins() {
         assertThat(after(PASSED, FAILED, FAILED, TODO)).doesNotContain(FIRST)
@@ -129,7 +136,7 @@ class StepScreenTest {
     @DisplayName("names the class of a failed check, and the requirement that its assertion names")
     void anotherRequirement() {
         var failed = new CheckResult("A", "a", "its title", "scan-all", false, 1, false, FAILED, "a value", "1", "2", "",
-            List.of(), List.of(), 0, 0, "scan-torn", "");
+            List.of(), List.of(), 0, 0, "scan-torn", "", false);
 
         assertThat(after(failed, check(1, "scan-torn", PASSED))).doesNotContain(FIRST, "its title")
             .contains("0 of 2", "your code must return false at an incomplete header", "Failing check:  A.a");
