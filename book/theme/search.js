@@ -191,7 +191,10 @@ document.addEventListener('keydown', event => {
 });
 document.addEventListener('click', event => {
   const target = /** @type {Element} */ (event.target);
-  if (!target.closest('.search') || target.closest('#found a')) found.hidden = true;
+  const hit = target.closest('#found a');
+  // While the top bar has the focus, a jump leaves less room for it; see book.css.
+  if (hit && document.activeElement instanceof HTMLElement) document.activeElement.blur();
+  if (hit || !target.closest('.search')) found.hidden = true;
 });
 
 // For tests and for links: page.html?find=words

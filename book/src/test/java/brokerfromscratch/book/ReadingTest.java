@@ -171,6 +171,19 @@ class ReadingTest {
             }));
     }
 
+    @Test
+    @DisplayName("stays in place while the reader searches")
+    void searchDoesNotScroll() {
+        browser.open(CHAPTER_31, "body");
+        browser.run("scrollTo(0, 5000)");
+
+        focused().sendKeys("/watermark");
+        browser.awaitText("#found a", "watermark");
+        focused().sendKeys(Keys.ARROW_DOWN, Keys.ARROW_UP, Keys.ESCAPE);
+
+        assertThat(browser.run("return scrollY")).isEqualTo(5000L);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         what do I do about consumer lag?  | OPERATIONS.html
@@ -235,6 +248,10 @@ class ReadingTest {
 
             assertThat(browser.run("return document.documentElement.scrollWidth")).as(manual.name()).isEqualTo(390L);
         }
+    }
+
+    private static WebElement focused() {
+        return (WebElement) browser.run("return document.activeElement");
     }
 
     private static List<String> visibleRequirements() {
