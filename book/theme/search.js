@@ -8,6 +8,8 @@ const found = /** @type {HTMLElement} */ (document.getElementById('found'));
 const PLACES = 12;
 const PLACES_FOR_A_PAGE = 3;
 const QUOTED_LETTERS = 170;
+const NOT_LOADED = '<li class="nothing">The search couldn\'t be loaded. If <code>./lab book</code> has stopped, start it again. '
+  + 'Press Enter to retry.</li>';
 
 /**
  * What the loaded scripts define.
@@ -15,8 +17,10 @@ const QUOTED_LETTERS = 170;
  *   namesInTheManuals: Section[], textSearch: (sections: Section[], weight: (section: Section) => number) => TextSearch}}
  */
 const site = /** @type {any} */ (window);
-/** @type {Promise<TextSearch> | undefined} */
+/** @type {Promise<TextSearch | undefined> | undefined} */
 let prepared;
+/** @type {Map<string, Promise<unknown>>} the scripts that are loaded or on their way, because none may run twice */
+const scripts = new Map();
 
 /** @type {[RegExp, number][]} the kinds of sections that have the words of many questions, but seldom the answer */
 const WEIGHTS = [
@@ -40,13 +44,19 @@ const isCommand = section => section.id.includes('/COMMANDS.html#');
 const allSections = () => [...site.sectionsOfTheBook, ...site.sectionsOfTheGuidedWays, ...site.sectionsOfTheManuals];
 
 /** @param {string} file */
-const load = file => new Promise((onload, onerror) => {
-  document.head.append(Object.assign(document.createElement('script'), { src: root + 'theme/' + file, onload, onerror }));
-});
+const load = file => {
+  const loaded = scripts.get(file) ?? new Promise((onload, onerror) => {
+    document.head.append(Object.assign(document.createElement('script'), { src: root + 'theme/' + file, onload, onerror }));
+  });
+  scripts.set(file, loaded);
+  loaded.catch(() => scripts.delete(file));
+  return loaded;
+};
 
+/** Returns the search, or nothing if a script couldn't be loaded. In that case, the next call tries again. */
 const prepare = () => prepared ??=
   Promise.all(['search-index.js', 'vendor/minisearch/minisearch-7.2.0.js', 'vendor/stemmer/stemmer-2.0.1.js'].map(load))
-    .then(() => load('search-text.js')).then(() => site.textSearch(allSections(), weight));
+    .then(() => load('search-text.js')).then(() => site.textSearch(allSections(), weight), () => prepared = undefined);
 
 /** @param {string} text */
 const escaped = text => text.replace(/[&<>"]/g, sign => `&#${sign.charCodeAt(0)};`);
@@ -150,14 +160,23 @@ const entry = hit => {
     + snippet(hit) + '</p></a></li>';
 };
 
-const show = async () => {
-  const wanted = field.value.trim();
-  const search = await prepare();
-  if (field.value.trim() !== wanted) return;                 // typed on in the meantime
+/**
+ * @param {TextSearch} search
+ * @param {string} wanted
+ */
+const entries = (search, wanted) => {
   // A stack trace names each exception with its package, which our pages leave out.
   const words = wanted.replace(/\b(?:[a-z]+\.){2,}(?=[A-Z]\w*Exception)/g, '');
   const hits = wanted.length < 2 ? [] : hitsFor(search, words).slice(0, PLACES);
-  found.innerHTML = hits.length ? hits.map(entry).join('') : '<li class="nothing">Nothing found.</li>';
+  return hits.length ? hits.map(entry).join('') : '<li class="nothing">Nothing found.</li>';
+};
+
+const show = async () => {
+  const wanted = field.value.trim();
+  if (!prepared) found.replaceChildren();                    // a retry may have to wait for a build
+  const search = await prepare();
+  if (field.value.trim() !== wanted) return;                 // typed on in the meantime
+  found.innerHTML = search ? entries(search, wanted) : NOT_LOADED;
   found.hidden = wanted.length < 2;
 };
 
@@ -173,7 +192,7 @@ const leave = () => {
   field.blur();
 };
 
-field.addEventListener('focus', prepare);
+field.addEventListener('focus', () => prepared ?? show());
 field.addEventListener('input', show);
 document.addEventListener('keydown', event => {
   const typing = /^(INPUT|TEXTAREA|SELECT)$/.test(document.activeElement?.tagName ?? '');
@@ -186,7 +205,8 @@ document.addEventListener('keydown', event => {
     event.preventDefault();
     move(event.key === 'ArrowDown' ? 1 : -1);
   } else if (!found.hidden && event.key === 'Enter' && document.activeElement === field) {
-    found.querySelector('a')?.click();
+    if (prepared) found.querySelector('a')?.click();
+    else show();
   }
 });
 document.addEventListener('click', event => {

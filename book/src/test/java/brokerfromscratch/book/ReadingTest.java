@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import brokerfromscratch.browser.Browser;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -182,6 +183,22 @@ class ReadingTest {
         focused().sendKeys(Keys.ARROW_DOWN, Keys.ARROW_UP, Keys.ESCAPE);
 
         assertThat(browser.run("return scrollY")).isEqualTo(5000L);
+    }
+
+    @Test
+    @DisplayName("says that its search couldn't be loaded, and tries again for Enter")
+    void searchRecovers(@TempDir Path copy) throws IOException {
+        Trees.copy(SITE.resolve("theme"), copy.resolve("theme"));
+        Files.delete(copy.resolve("theme/search-index.js"));
+        var field = browser.open(Files.copy(SITE.resolve("preface.html"), copy.resolve("preface.html")), "#search").get(0);
+        field.sendKeys("watermark");
+        browser.awaitText("#found", "couldn't be loaded");
+
+        Files.copy(SITE.resolve("theme/search-index.js"), copy.resolve("theme/search-index.js"));
+        field.sendKeys(Keys.ENTER);
+
+        browser.awaitText("#found a", "watermark");
+        assertThat(browser.errors()).allMatch(error -> error.contains("search-index.js - Failed to load"));
     }
 
     @ParameterizedTest(name = "{0}")
