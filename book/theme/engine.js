@@ -12,6 +12,8 @@
   const page = /** @type {Window & {playgroundBrokers?: Brokers, playgroundEngine?: Engine}} */ (window);
   const address = new URL('brokers.js', /** @type {HTMLScriptElement} */ (document.currentScript).src).href;
 
+  const UNREACHABLE = 'The brokers cannot be reached. Is `lab book` still running?';
+
   /** @type {Promise<Engine> | undefined} */
   let engine;
   /** @type {Promise<unknown>} */
@@ -31,14 +33,17 @@
   /** @returns {Promise<Engine>} */
   async function load() {
     const script = Object.assign(document.createElement('script'), {src: address});      // fetch cannot read from a disk
-    await new Promise(done => {
-      script.addEventListener('load', done);
-      script.addEventListener('error', done);
+    const isLoaded = await new Promise(done => {
+      script.addEventListener('load', () => done(true));
+      script.addEventListener('error', () => done(false));
       document.head.append(script);
     });
+    if (!isLoaded) {
+      engine = undefined;                                // the next request tries again
+      return () => Promise.reject(new Error(UNREACHABLE));
+    }
     const {code, isServed} = page.playgroundBrokers ?? {};
     if (!code && !isServed) {
-      engine = undefined;                                // if the download has failed, the next request tries again
       throw new Error('this site has no brokers');
     }
     return code ? inWorker(code) : onServer;
@@ -47,7 +52,10 @@
   /** @type {Engine} */
   async function onServer(request) {
     const response = await fetch(address, {method: 'POST', headers: {'Content-Type': 'text/x-playground'}, body: request})
-      .catch(() => Promise.reject(new Error('The brokers cannot be reached. Is `lab book` still running?')));
+      .catch(() => undefined);
+    if (!response || response.status >= 502) {           // a proxy answers for a server that has stopped
+      throw new Error(UNREACHABLE);
+    }
     const text = await response.text();
     return response.ok ? text : Promise.reject(new Error(text));
   }

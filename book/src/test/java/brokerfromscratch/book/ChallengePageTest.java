@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.browser.Browser;
 import brokerfromscratch.playground.Playground;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -176,6 +177,23 @@ class ChallengePageTest {
         browser.awaitText(".no-engine", "so here is a recording");
         browser.run("document.querySelector('.solution .player').dispatchEvent(new KeyboardEvent('keydown', {key: 'End'}))");
         browser.awaitText(".solution .now", "the same record twice");
+    }
+
+    @Test
+    @DisplayName("says that its brokers cannot be reached, and tries again at the next move")
+    void unreachable(@TempDir Path copy) throws IOException {
+        var brokers = copy.resolve("theme/brokers.js");
+        Trees.copy(SITE.resolve("theme"), brokers.getParent());
+        Files.delete(brokers);
+        var send = browser.open(Files.copy(SITE.resolve("index.html"), copy.resolve("index.html")), SHOWN + ".main").get(0);
+        send.click();
+        browser.awaitText(".trouble", "cannot be reached");
+
+        Files.writeString(brokers, "playgroundBrokers = {code: `const answer = () => JSON.stringify({error: 'reached again'})`}");
+        send.click();
+
+        browser.awaitText(".trouble", "reached again");
+        assertThat(browser.errors()).allMatch(error -> error.contains("brokers.js - Failed to load"));
     }
 
     private static List<WebElement> open(String page, String selector) {
