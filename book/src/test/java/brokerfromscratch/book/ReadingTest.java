@@ -201,6 +201,19 @@ class ReadingTest {
         assertThat(browser.errors()).allMatch(error -> error.contains("search-index.js - Failed to load"));
     }
 
+    @Test
+    @DisplayName("keeps the ticks of a checklist after a link and Back")
+    void checklist() {
+        browser.open(SITE.resolve("chapters/19-high-availability.html"), ".checklist input").get(1).sendKeys(Keys.SPACE);
+        browser.run("document.querySelector('.checklist a[href*=runbooks]').click()");
+        browser.awaitText("h1", "Runbooks");
+
+        browser.run("history.back()");
+
+        Browser.eventually(() -> assertThat(browser.texts(".checklist label:has(:checked)")).singleElement().asString()
+            .contains("min.insync.replicas"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         what do I do about consumer lag?  | OPERATIONS.html

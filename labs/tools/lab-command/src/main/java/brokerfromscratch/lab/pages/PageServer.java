@@ -131,7 +131,8 @@ final class PageServer implements AutoCloseable {
     /** @param extension of a file name; it determines the type of the content */
     static void respond(HttpExchange exchange, int status, String extension, byte[] content) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", TYPES.getOrDefault(extension, "application/octet-stream"));
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");      // the next build may have changed it
+        // The next build may change the file. With no-store, Firefox would also forget a checklist's ticks after Back.
+        exchange.getResponseHeaders().set("Cache-Control", "no-cache");
         exchange.sendResponseHeaders(status, exchange.getRequestMethod().equals("HEAD") ? -1 : content.length);
         if (!exchange.getRequestMethod().equals("HEAD")) {
             exchange.getResponseBody().write(content);

@@ -69,6 +69,12 @@ class PageServerTest {
     }
 
     @Test
+    @DisplayName("lets a browser keep a page for Back, which Firefox needs for a checklist's ticks")
+    void caching() throws Exception {
+        assertThat(get("chapters/02.html").headers().allValues("Cache-Control")).containsExactly("no-cache");
+    }
+
+    @Test
     @DisplayName("takes another port when the preferred one is taken, but not instead of one that was asked for")
     void takenPort() throws Exception {
         var taken = URI.create(server.url()).getPort();
