@@ -22,6 +22,8 @@ import java.util.concurrent.Executors;
 /**
  * A web server for the files of one folder, and for the playground. Only this machine can reach it. Until the folder is built, it
  * serves the drafts that the book's generator writes beside it.
+ *
+ * <p>A browser IDE forwards it under a path such as {@code /proxy/8080/}, so all addresses in its responses must be relative.
  */
 final class PageServer implements AutoCloseable {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "css", "text/css; charset=utf-8",
@@ -85,7 +87,7 @@ final class PageServer implements AutoCloseable {
                 respond(exchange, 403, "txt", HostGuard.REFUSAL.getBytes(StandardCharsets.UTF_8));
             } else if (asked.endsWith(PlaygroundHandler.FILE)) {
                 playground.handle(exchange);
-            } else if (asked.equals("/not-ready.js")) {
+            } else if (asked.endsWith("/not-ready.js")) {
                 sendNotice(exchange, 200, "js");
             } else if (built.isDone()) {
                 send(exchange, folder, asked);
@@ -101,6 +103,7 @@ final class PageServer implements AutoCloseable {
             send(exchange, drafts.path(), asked);
         } else if (asked.endsWith(".html")) {
             drafts.askFor(asked.substring(1));
+            exchange.getResponseHeaders().set("Retry-After", "1");      // tells not-ready.js that this 503 isn't a proxy's
             sendNotice(exchange, 503, "html");
         } else {
             built.join();                               // a browser wouldn't ask again for a picture or the search's index

@@ -75,6 +75,20 @@ class PageServerTest {
     }
 
     @Test
+    @DisplayName("has a waiting page that finds its script under a proxy's path, and marks its 503 for that script")
+    void waitingUnderPrefix() throws Exception {
+        restartForBuild();
+        var prefix = "/proxy/8080/";
+        var waiting = get("chapters/02.html");
+
+        var script = URI.create(prefix + "chapters/02.html").resolve(waiting.body().replaceFirst("(?s).*src=\"(.*?)\".*", "$1"));
+
+        assertThat(script.getPath()).startsWith(prefix);
+        assertThat(get(script.getPath().substring(prefix.length())).body()).contains("openWhenReady");
+        assertThat(waiting.headers().firstValue("Retry-After")).isPresent();
+    }
+
+    @Test
     @DisplayName("takes another port when the preferred one is taken, but not instead of one that was asked for")
     void takenPort() throws Exception {
         var taken = URI.create(server.url()).getPort();
