@@ -3,6 +3,7 @@ package brokerfromscratch.lab.pages;
 import brokerfromscratch.brokers.machine.HostGuard;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.lab.LabException;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -82,8 +83,7 @@ final class PageServer implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             var asked = exchange.getRequestURI().getPath().replaceFirst("/$", "/index.html");
-            var headers = exchange.getRequestHeaders();
-            if (!GUARD.allows(headers.getFirst("Host"), headers.getFirst("Origin"))) {
+            if (!isAllowed(exchange.getRequestHeaders())) {
                 respond(exchange, 403, "txt", HostGuard.REFUSAL.getBytes(StandardCharsets.UTF_8));
             } else if (asked.endsWith(PlaygroundHandler.FILE)) {
                 playground.handle(exchange);
@@ -95,6 +95,15 @@ final class PageServer implements AutoCloseable {
                 answerDuringBuild(exchange, asked);
             }
         }
+    }
+
+    /**
+     * A proxy may replace the Host, so that the Origin of our own pages differs from it. The browser still marks their requests
+     * as same-origin, in a header that no script can set.
+     */
+    private static boolean isAllowed(Headers headers) {
+        var isFromOwnPage = "same-origin".equals(headers.getFirst("Sec-Fetch-Site"));
+        return GUARD.allows(headers.getFirst("Host"), isFromOwnPage ? null : headers.getFirst("Origin"));
     }
 
     private void answerDuringBuild(HttpExchange exchange, String asked) throws IOException {

@@ -69,6 +69,17 @@ class PageServerTest {
     }
 
     @Test
+    @DisplayName("answers its own pages behind a proxy that replaces the Host, but still no other site")
+    void replacedHost() throws Exception {
+        var origin = "Origin: http://localhost:8443";
+
+        assertThat(raw("/", "Host: 127.0.0.1", origin, "Sec-Fetch-Site: same-origin")).endsWith("front");
+        assertThat(raw("/", "Host: 127.0.0.1", origin, "Sec-Fetch-Site: same-site")).contains(" 403 ");
+        assertThat(raw("/", "Host: 127.0.0.1", origin, "Sec-Fetch-Site: cross-site")).contains(" 403 ");
+        assertThat(raw("/", "Host: other.example", "Sec-Fetch-Site: same-origin")).contains(" 403 ");
+    }
+
+    @Test
     @DisplayName("lets a browser keep a page for Back, which Firefox needs for a checklist's ticks")
     void caching() throws Exception {
         assertThat(get("chapters/02.html").headers().allValues("Cache-Control")).containsExactly("no-cache");
