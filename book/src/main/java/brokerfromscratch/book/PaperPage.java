@@ -3,6 +3,7 @@ package brokerfromscratch.book;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,7 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
         Pattern.compile("\\[\\[([a-z][^]]*)]]|(?<=^\\[|^\\[\\.your-turn)#([a-zA-Z][a-zA-Z0-9-]*)");
     private static final Pattern WITHIN = Pattern.compile("<<([a-zA-Z][a-zA-Z0-9-]*)(,[^>]*)?>>");
     private static final Pattern LINK = Pattern.compile("(xref|link):([^\\[\\s]+)\\[([^]]*)]");
+    private static final Pattern CHAPTER_TITLE = Pattern.compile("(\\d\\d) .*");
     private static final Pattern PIECE = Pattern.compile("(?m)^((?:piece|answer)::[\\w-]+)\\[]");
 
     static final Map<String, String> LABELS = Map.of("[.in-kafka]", "In Kafka", "[.then-and-now]", "Then and now",
@@ -87,12 +89,31 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
         var anchor = hash < 0 ? "" : found.group(2).substring(hash + 1);
         var file = path.isEmpty() ? page : sources.pageFor(page.resolveSibling(path).normalize());
         if (pages.contains(file) && !volume.has(file, sources.course())) {
-            return found.group(3) + (Volume.isOnPaper(file) ? volume.markOfTheOther() : onTheSite(found.group(3), file));
+            return found.group(3) + (Volume.isOnPaper(file) ? inTheOtherVolume(found.group(3), file) : onTheSite(found.group(3), file));
         }
         var indexed = file.equals(Glossary.PAGE) ? glossary.indexEntry(anchor) : "";
         return pages.contains(file) ? "xref:" + inPage(file, anchor) + "[" + found.group(3) + "]" + indexed
             : unwritten(file).map(anchored -> "xref:" + anchored + "[" + found.group(3) + "]")
                 .orElseGet(() -> withItsPlace(found.group(3), file));
+    }
+
+    /** Names the other volume and its chapter or page, as far as the text doesn't. */
+    private String inTheOtherVolume(String text, Path file) {
+        var title = sources.titleOf(file);
+        var chapter = CHAPTER_TITLE.matcher(title);
+        var place = chapter.matches() ? "chapter{nbsp}" + chapter.group(1) : "_" + title + "_";
+        var words = text.replace("{nbsp}", " ").toLowerCase(Locale.ROOT);
+        var namesPlace = chapter.matches() ? words.matches("(.*\\b(chapter|lab)s? )?" + chapter.group(1) + "\\b.*")
+            : words.contains(title.toLowerCase(Locale.ROOT));
+        if (words.matches(".*\\bvolume \\d.*")) {
+            return namesPlace || opensVolume1(file) ? "" : " (" + place + ")";
+        }
+        return namesPlace ? "^" + volume.markOfTheOther() + "^" : " (" + volume.markOfTheOther() + ", " + place + ")";
+    }
+
+    private boolean opensVolume1(Path file) {
+        return sources.course().parts().stream().filter(Course.Part::buildsTheSmallBroker).map(Course.Part::opening)
+            .anyMatch(file::equals);
     }
 
     private String onTheSite(String text, Path file) {

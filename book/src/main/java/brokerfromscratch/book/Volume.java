@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /** The pages that go into one file. The EPUB has all, and on paper the small broker is a book of its own. */
 enum Volume {
     ALL("broker-from-scratch", "Build a broker that Kafka's own clients can use", ""),
-    THIN("small-broker", "Volume 1. Build a broker", "^vol.{nbsp}2^"),
-    LARGE("broker-from-scratch", "Volume 2. How Kafka does it", "^vol.{nbsp}1^");
+    THIN("small-broker", "Volume 1. Build a broker", "vol.{nbsp}2"),
+    LARGE("broker-from-scratch", "Volume 2. How Kafka does it", "vol.{nbsp}1");
 
     /** Only the thin volume has this page; the site doesn't. */
     static final Path THIN_PREFACE = Path.of("book", "parts", "viii-preface.adoc");
@@ -45,7 +45,7 @@ enum Volume {
         return "Broker from Scratch: " + subtitle;
     }
 
-    /** Returns the AsciiDoc that follows the text of a link into the other volume. */
+    /** Returns the other volume's short name, as AsciiDoc. */
     String markOfTheOther() {
         return markOfTheOther;
     }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A page that is put into the one document for paper")
 class PaperPageTest {
@@ -20,6 +22,7 @@ class PaperPageTest {
     private static final Path ANSWERS = Path.of("book/answers.adoc");
     private static final Path OUTLINE = Path.of("book/outline.adoc");
     private static final Path JSHELL = Path.of("book/jshell.adoc");
+    private static final Path OPENING = Path.of("book/parts/viii-opening.adoc");
     private static final Path GLOSSARY = Glossary.PAGE;
     private static final Course COURSE = new Course(List.of(new Course.Part("ii", "A broker", List.of(
         new Course.Chapter("04", "wire", "You take frames."), new Course.Chapter("05", "produce", "You check."))),
@@ -30,8 +33,13 @@ class PaperPageTest {
 
     @BeforeAll
     static void repository() throws IOException {
-        Files.createDirectories(root.resolve("book"));
+        Files.createDirectories(root.resolve("book/chapters"));
+        Files.createDirectories(root.resolve("book/parts"));
         Files.writeString(root.resolve(JSHELL), "= The broker in JShell\n");
+        Files.writeString(root.resolve(WIRE), "= 04 Wire\n");
+        Files.writeString(root.resolve(OWN_TOPICS), "= 31 A socket, and topics\n");
+        Files.writeString(root.resolve(OUTLINE), "= All chapters\n");
+        Files.writeString(root.resolve(OPENING), "= The small broker: an empty folder\n");
         Files.createFile(Files.createDirectories(root.resolve("mini-broker")).resolve("SITES.md"));
     }
 
@@ -99,6 +107,25 @@ class PaperPageTest {
         assertThat(paper(WIRE, Volume.ALL, links)).isEqualTo("xref:p-04-wire[04], xref:p-31-own-topics[31]\n");
     }
 
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        THIN  | xref:04-wire.adoc#frames[a frame]           | a frame (vol. 2, chapter 04)
+        THIN  | xref:04-wire.adoc[104 bytes]                | 104 bytes (vol. 2, chapter 04)
+        THIN  | xref:04-wire.adoc[Lab 04]                   | Lab 04^vol. 2^
+        THIN  | xref:04-wire.adoc[in chapter{nbsp}04, Wire] | in chapter 04, Wire^vol. 2^
+        THIN  | xref:04-wire.adoc[in volume 2]              | in volume 2 (chapter 04)
+        THIN  | xref:../outline.adoc#next[your next labs]   | your next labs (vol. 2, _All chapters_)
+        THIN  | xref:../outline.adoc[all chapters]          | all chapters^vol. 2^
+        LARGE | xref:31-own-topics.adoc[31{nbsp}topics]     | 31 topics^vol. 1^
+        LARGE | xref:../parts/viii-opening.adoc[Volume 1]   | Volume 1
+        """)
+    @DisplayName("names the chapter or page in the other volume, but doesn't repeat what the link's text says")
+    void placeInOtherVolume(Volume volume, String link, String printed) {
+        var page = volume == Volume.THIN ? OWN_TOPICS : WIRE;
+
+        assertThat(paper(page, volume, link).replace("{nbsp}", " ")).isEqualTo(printed + "\n");
+    }
+
     @Test
     @DisplayName("says where to find a page or a file that is not on paper")
     void notOnPaper() {
@@ -135,7 +162,7 @@ class PaperPageTest {
     }
 
     private static String paper(Path page, Volume volume, String source) {
-        var pages = Set.of(WIRE, OWN_TOPICS, ANSWERS, OUTLINE, GLOSSARY, JSHELL);
+        var pages = Set.of(WIRE, OWN_TOPICS, ANSWERS, OUTLINE, GLOSSARY, JSHELL, OPENING);
         return new PaperPage(page, pages, volume, new Sources(root, COURSE),
             Glossary.of("[[crc]]((CRC-32C)):: A checksum. 01\n")).of(source);
     }
