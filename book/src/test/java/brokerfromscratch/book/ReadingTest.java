@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import brokerfromscratch.browser.Browser;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -171,6 +172,48 @@ class ReadingTest {
             }));
     }
 
+    @Test
+    @DisplayName("stays in place while the reader searches")
+    void searchDoesNotScroll() {
+        browser.open(CHAPTER_31, "body");
+        browser.run("scrollTo(0, 5000)");
+
+        focused().sendKeys("/watermark");
+        browser.awaitText("#found a", "watermark");
+        focused().sendKeys(Keys.ARROW_DOWN, Keys.ARROW_UP, Keys.ESCAPE);
+
+        assertThat(browser.run("return scrollY")).isEqualTo(5000L);
+    }
+
+    @Test
+    @DisplayName("says that its search couldn't be loaded, and tries again for Enter")
+    void searchRecovers(@TempDir Path copy) throws IOException {
+        Trees.copy(SITE.resolve("theme"), copy.resolve("theme"));
+        Files.delete(copy.resolve("theme/search-index.js"));
+        var field = browser.open(Files.copy(SITE.resolve("preface.html"), copy.resolve("preface.html")), "#search").get(0);
+        field.sendKeys("watermark");
+        browser.awaitText("#found", "couldn't be loaded");
+
+        Files.copy(SITE.resolve("theme/search-index.js"), copy.resolve("theme/search-index.js"));
+        field.sendKeys(Keys.ENTER);
+
+        browser.awaitText("#found a", "watermark");
+        assertThat(browser.errors()).allMatch(error -> error.contains("search-index.js - Failed to load"));
+    }
+
+    @Test
+    @DisplayName("keeps the ticks of a checklist after a link and Back")
+    void checklist() {
+        browser.open(SITE.resolve("chapters/19-high-availability.html"), ".checklist input").get(1).sendKeys(Keys.SPACE);
+        browser.run("document.querySelector('.checklist a[href*=runbooks]').click()");
+        browser.awaitText("h1", "Runbooks");
+
+        browser.run("history.back()");
+
+        Browser.eventually(() -> assertThat(browser.texts(".checklist label:has(:checked)")).singleElement().asString()
+            .contains("min.insync.replicas"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         what do I do about consumer lag?  | OPERATIONS.html
@@ -235,6 +278,10 @@ class ReadingTest {
 
             assertThat(browser.run("return document.documentElement.scrollWidth")).as(manual.name()).isEqualTo(390L);
         }
+    }
+
+    private static WebElement focused() {
+        return (WebElement) browser.run("return document.activeElement");
     }
 
     private static List<String> visibleRequirements() {

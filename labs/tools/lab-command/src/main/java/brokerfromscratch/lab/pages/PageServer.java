@@ -3,6 +3,7 @@ package brokerfromscratch.lab.pages;
 import brokerfromscratch.brokers.machine.HostGuard;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.lab.LabException;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -22,6 +23,8 @@ import java.util.concurrent.Executors;
 /**
  * A web server for the files of one folder, and for the playground. Only this machine can reach it. Until the folder is built, it
  * serves the drafts that the book's generator writes beside it.
+ *
+ * <p>A browser IDE forwards it under a path such as {@code /proxy/8080/}, so all addresses in its responses must be relative.
  */
 final class PageServer implements AutoCloseable {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "css", "text/css; charset=utf-8",
@@ -80,12 +83,11 @@ final class PageServer implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             var asked = exchange.getRequestURI().getPath().replaceFirst("/$", "/index.html");
-            var headers = exchange.getRequestHeaders();
-            if (!GUARD.allows(headers.getFirst("Host"), headers.getFirst("Origin"))) {
+            if (!isAllowed(exchange.getRequestHeaders())) {
                 respond(exchange, 403, "txt", HostGuard.REFUSAL.getBytes(StandardCharsets.UTF_8));
             } else if (asked.endsWith(PlaygroundHandler.FILE)) {
                 playground.handle(exchange);
-            } else if (asked.equals("/not-ready.js")) {
+            } else if (asked.endsWith("/not-ready.js")) {
                 sendNotice(exchange, 200, "js");
             } else if (built.isDone()) {
                 send(exchange, folder, asked);
@@ -95,12 +97,22 @@ final class PageServer implements AutoCloseable {
         }
     }
 
+    /**
+     * A proxy may replace the Host, so that the Origin of our own pages differs from it. The browser still marks their requests
+     * as same-origin, in a header that no script can set.
+     */
+    private static boolean isAllowed(Headers headers) {
+        var isFromOwnPage = "same-origin".equals(headers.getFirst("Sec-Fetch-Site"));
+        return GUARD.allows(headers.getFirst("Host"), isFromOwnPage ? null : headers.getFirst("Origin"));
+    }
+
     private void answerDuringBuild(HttpExchange exchange, String asked) throws IOException {
         var drafts = new DraftFolder(folder);
         if (fileIn(drafts.path(), asked).isPresent()) {
             send(exchange, drafts.path(), asked);
         } else if (asked.endsWith(".html")) {
             drafts.askFor(asked.substring(1));
+            exchange.getResponseHeaders().set("Retry-After", "1");      // tells not-ready.js that this 503 isn't a proxy's
             sendNotice(exchange, 503, "html");
         } else {
             built.join();                               // a browser wouldn't ask again for a picture or the search's index
@@ -131,7 +143,8 @@ final class PageServer implements AutoCloseable {
     /** @param extension of a file name; it determines the type of the content */
     static void respond(HttpExchange exchange, int status, String extension, byte[] content) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", TYPES.getOrDefault(extension, "application/octet-stream"));
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");      // the next build may have changed it
+        // The next build may change the file. With no-store, Firefox would also forget a checklist's ticks after Back.
+        exchange.getResponseHeaders().set("Cache-Control", "no-cache");
         exchange.sendResponseHeaders(status, exchange.getRequestMethod().equals("HEAD") ? -1 : content.length);
         if (!exchange.getRequestMethod().equals("HEAD")) {
             exchange.getResponseBody().write(content);

@@ -69,6 +69,37 @@ class PageServerTest {
     }
 
     @Test
+    @DisplayName("answers its own pages behind a proxy that replaces the Host, but still no other site")
+    void replacedHost() throws Exception {
+        var origin = "Origin: http://localhost:8443";
+
+        assertThat(raw("/", "Host: 127.0.0.1", origin, "Sec-Fetch-Site: same-origin")).endsWith("front");
+        assertThat(raw("/", "Host: 127.0.0.1", origin, "Sec-Fetch-Site: same-site")).contains(" 403 ");
+        assertThat(raw("/", "Host: 127.0.0.1", origin, "Sec-Fetch-Site: cross-site")).contains(" 403 ");
+        assertThat(raw("/", "Host: other.example", "Sec-Fetch-Site: same-origin")).contains(" 403 ");
+    }
+
+    @Test
+    @DisplayName("lets a browser keep a page for Back, which Firefox needs for a checklist's ticks")
+    void caching() throws Exception {
+        assertThat(get("chapters/02.html").headers().allValues("Cache-Control")).containsExactly("no-cache");
+    }
+
+    @Test
+    @DisplayName("has a waiting page that finds its script under a proxy's path, and marks its 503 for that script")
+    void waitingUnderPrefix() throws Exception {
+        restartForBuild();
+        var prefix = "/proxy/8080/";
+        var waiting = get("chapters/02.html");
+
+        var script = URI.create(prefix + "chapters/02.html").resolve(waiting.body().replaceFirst("(?s).*src=\"(.*?)\".*", "$1"));
+
+        assertThat(script.getPath()).startsWith(prefix);
+        assertThat(get(script.getPath().substring(prefix.length())).body()).contains("openWhenReady");
+        assertThat(waiting.headers().firstValue("Retry-After")).isPresent();
+    }
+
+    @Test
     @DisplayName("takes another port when the preferred one is taken, but not instead of one that was asked for")
     void takenPort() throws Exception {
         var taken = URI.create(server.url()).getPort();
