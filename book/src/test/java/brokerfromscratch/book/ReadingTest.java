@@ -204,11 +204,12 @@ class ReadingTest {
     @Test
     @DisplayName("keeps the ticks of a checklist after a link and Back")
     void checklist() {
-        browser.open(SITE.resolve("chapters/19-high-availability.html"), ".checklist input").get(1).sendKeys(Keys.SPACE);
-        browser.run("document.querySelector('.checklist a[href*=runbooks]').click()");
+        var checklist = browser.open(SITE.resolve("chapters/19-high-availability.html"), ".checklist").get(0);
+        checklist.findElements(By.tagName("input")).get(1).sendKeys(Keys.SPACE);
+        checklist.findElement(By.cssSelector("a[href*=runbooks]")).sendKeys(Keys.ENTER);
         browser.awaitText("h1", "Runbooks");
 
-        browser.run("history.back()");
+        browser.back();
 
         Browser.eventually(() -> assertThat(browser.texts(".checklist label:has(:checked)")).singleElement().asString()
             .contains("min.insync.replicas"));

@@ -100,6 +100,11 @@ public final class Browser implements AutoCloseable {
         return driver.findElements(By.cssSelector(selector));
     }
 
+    public void back() {
+        driver.navigate().back();
+    }
+
+    /** Don't leave the page with this script: if the page is gone before its answer, the driver may run it again on the next. */
     public Object run(String script, Object... arguments) {
         return driver.executeScript(script, arguments);
     }
