@@ -102,8 +102,10 @@ class ChallengePageTest {
 
     @Test
     @DisplayName("with consumers is opened by the front page's link, and the way to the other board is in view on both")
-    void consumers() {
-        open("index.html", "a[href='playground.html#consumers']").get(0).sendKeys(Keys.ENTER);
+    void consumers(@TempDir Path copy) throws IOException {
+        // The link wakes the brokers before this test can stand in for them, and a site without any hides the buttons.
+        Files.writeString(copyWithoutBrokers(copy), "playgroundBrokers = {code: `const answer = () => '{}'`}");
+        browser.open(copy.resolve("index.html"), "a[href='playground.html#consumers']").get(0).sendKeys(Keys.ENTER);
         browser.awaitText(SHOWN + ".goal", "Restart a consumer");
         assertThat(List.of(SHOWN + ".main", "[aria-label=Replication] .series")).allMatch(ChallengePageTest::isInView);
 
@@ -182,10 +184,8 @@ class ChallengePageTest {
     @Test
     @DisplayName("says that its brokers cannot be reached, and tries again at the next move")
     void unreachable(@TempDir Path copy) throws IOException {
-        var brokers = copy.resolve("theme/brokers.js");
-        Trees.copy(SITE.resolve("theme"), brokers.getParent());
-        Files.delete(brokers);
-        var send = browser.open(Files.copy(SITE.resolve("index.html"), copy.resolve("index.html")), SHOWN + ".main").get(0);
+        var brokers = copyWithoutBrokers(copy);
+        var send = browser.open(copy.resolve("index.html"), SHOWN + ".main").get(0);
         send.click();
         browser.awaitText(".trouble", "cannot be reached");
 
@@ -194,6 +194,17 @@ class ChallengePageTest {
 
         browser.awaitText(".trouble", "reached again");
         assertThat(browser.errors()).allMatch(error -> error.contains("brokers.js - Failed to load"));
+    }
+
+    /** Copies the front page and the playground with their theme, and returns the path of the missing script. */
+    private static Path copyWithoutBrokers(Path copy) throws IOException {
+        for (var page : List.of("index.html", "playground.html")) {
+            Files.copy(SITE.resolve(page), copy.resolve(page));
+        }
+        var brokers = copy.resolve("theme/brokers.js");
+        Trees.copy(SITE.resolve("theme"), brokers.getParent());
+        Files.delete(brokers);
+        return brokers;
     }
 
     private static List<WebElement> open(String page, String selector) {
