@@ -26,7 +26,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>16-SNAPSHOT</version>
+      <version>17-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
