@@ -89,6 +89,7 @@ public final class CheckRun {
             .configurationParameter(InSourceOrder.PARAMETER + type.getName(), String.join(",", methods))
             .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false")
             .configurationParameter(SkipWithRemark.ENABLED, "false")
+            .configurationParameter(SkipUntilReached.ENABLED, "false")
             .configurationParameter(TempDir.DEFAULT_DELETION_STRATEGY_PROPERTY_NAME, IfPossible.class.getName())
             .build();
         var order = methods.stream().filter(wanted::contains).toList();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Documented
 @Tag("moment")
-@ExtendWith(ProgramWatch.class)
+@ExtendWith({SkipUntilReached.class, ProgramWatch.class})
 @TestMethodOrder(InSourceOrder.class)
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
