@@ -9,7 +9,7 @@ import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
-import brokerfromscratch.lab.course.RouteEnd;
+import brokerfromscratch.lab.tasks.FinaleAdvice;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +95,7 @@ final class NightOnCall implements Shift {
             say("Your work in %s did not take part, because no broker called it.".formatted(Course.inWords(idle)), terminal);
             terminal.say("");
         }
-        new RouteEnd(context, route()).advice().forEach(terminal::say);
+        new FinaleAdvice(context, route()).lines().forEach(terminal::say);
     }
 
     private static void say(String text, Terminal terminal) {

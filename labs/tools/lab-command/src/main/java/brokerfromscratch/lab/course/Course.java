@@ -4,6 +4,7 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.YamlFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,18 +85,28 @@ public final class Course {
         return "run %s start %s, and open %s in your IDE".formatted(OperatingSystem.labCommand(), what, folder);
     }
 
-    /** Returns the route to recommend, as long as the learner is undecided. */
-    public Optional<Route> forNewcomer(Progress progress) {
-        return routes.stream().filter(route -> route.isFromScratch() && lab(route.labs().get(0)).exists()).findFirst()
-            .filter(route -> progress.isUndecided());
+    /**
+     * Returns true for somebody who has chosen no route, solved nothing, and not begun the small broker. Opening a lab of the
+     * large broker doesn't end that, because its number may have been a guess.
+     */
+    boolean isNewcomer(Progress progress) {
+        return progress.route().isEmpty() && !progress.hasSolvedStep() && canBeginTasks();
     }
 
-    /** Puts a newcomer on the route of their first lab. The first route needs no choice, and ends if they go elsewhere. */
-    void chooseRouteOf(String lab, Progress progress) {
-        if (progress.isUndecided()) {
-            routes.stream().filter(route -> route.labs().contains(lab)).findFirst().filter(route -> route != routes.get(0))
-                .ifPresent(route -> progress.routeChosen(route.name()));
-        }
+    /** Returns true if the next thing to start is the small broker's first task. */
+    public boolean beginsWithTasks(Progress progress) {
+        return isNewcomer(progress) || route(progress).filter(Route::isFromScratch).isPresent() && canBeginTasks();
+    }
+
+    private boolean canBeginTasks() {
+        return ownBrokerLabs.stream().anyMatch(CourseLab::exists) && ownBroker.isUnbegun()
+            && Objects.requireNonNullElse(ownBroker.record().pace(), Pace.TASKS) == Pace.TASKS;
+    }
+
+    /** Returns the route on which their first lab puts a learner. The first route needs no choice, and ends if they leave it. */
+    public Optional<Route> routeChosenBy(String lab, Progress progress) {
+        return routes.stream().filter(route -> route.labs().contains(lab)).findFirst()
+            .filter(route -> route != routes.get(0) && progress.isUndecided());
     }
 
     /** Returns {@code lab 13}, or {@code labs 13, 15 and 17}. */
@@ -157,8 +168,8 @@ public final class Course {
     /** Returns the lab for {@code 2}, {@code 02}, {@code segments} or {@code 02-segments}. It may be only planned. */
     public CourseLab lab(String typed) {
         return find(typed)
-            .orElseThrow(() -> new WrongUse("there is no lab '%s'. Labs that exist: %s. The complete course: %s --all"
-                .formatted(typed, existing(), OperatingSystem.labCommand())));
+            .orElseThrow(() -> new WrongUse("there is no lab '%s'. To list them: %s --all"
+                .formatted(typed, OperatingSystem.labCommand())));
     }
 
     /** The same for a word that may mean something else. */
@@ -175,10 +186,10 @@ public final class Course {
         }
         return labOfFolder(Path.of("").toAbsolutePath()).or(() -> progress.current().map(this::lab))
             .orElseThrow(() -> new LabException("no lab is in progress. Name one, or start one: %s start %s"
-                .formatted(OperatingSystem.labCommand(), forNewcomer(progress).isPresent() ? "--tasks" : recommended(progress))));
+                .formatted(OperatingSystem.labCommand(), beginsWithTasks(progress) ? "--tasks" : recommended(progress))));
     }
 
-    /** Returns the lab to start when none is in progress. The small broker follows a route. */
+    /** Returns the lab that {@code lab start} opens if the next step is no lab. The small broker follows a route. */
     public String recommended(Progress progress) {
         var onRoute = route(progress).flatMap(route -> firstOpen(route.labs(), "", progress).or(() -> afterRoute(progress))
             .or(() -> firstOpen(Route.labsOf(route.offersAhead(progress)), "", progress))

@@ -86,6 +86,11 @@ public final class LabProgress {
         return isFinished() || !green.isEmpty();
     }
 
+    /** True if the learner's own code has ever passed a step. */
+    boolean hasSolvedStep() {
+        return isFinished() || !given.containsAll(green) || !given.containsAll(wereGreen);
+    }
+
     public boolean isGreen(int step) {
         return green.contains(step);
     }
@@ -136,6 +141,16 @@ public final class LabProgress {
 
     public int hintsShown(Piece task) {
         return taskHints.getOrDefault(task.name(), 0);
+    }
+
+    /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */
+    public String redNow(LabFile lab) {
+        var red = lab.steps().stream().filter(step -> step.kind() == LabFile.Kind.core && !isGreen(step.number()))
+            .map(step -> String.valueOf(step.number())).toList();
+        if (red.isEmpty()) {
+            return moment ? "" : ", but %s is red now".formatted(isRepeatDue() ? "an earlier lab's check" : "the moment");
+        }
+        return (red.size() == 1 ? ", but step %s is red now" : ", but steps %s are red now").formatted(String.join(", ", red));
     }
 
     /** True if every core step is green. */

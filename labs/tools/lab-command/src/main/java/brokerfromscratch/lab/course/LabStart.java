@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** The part of {@code lab start} that is the same for all labs. */
 public record LabStart(CourseLab lab, LearnerContext context) {
     public void begin() {
-        context.course().chooseRouteOf(lab.lab(), context.progress());
+        context.course().routeChosenBy(lab.lab(), context.progress()).map(Route::name).ifPresent(context.progress()::routeChosen);
         context.progress().started(lab.lab());
     }
 

@@ -185,8 +185,9 @@ public final class LayerLab extends CourseLab {
             new Milestones(context.progress()).momentChecked(report.lab(), report.isMomentGreen());
         }
         context.terminal().say("");
-        context.terminal().say("%s", report.isMomentGreen() ? new NextStep(context).inOneLine()
-            : "To see which steps are green: " + LearnerContext.type("check", lab()));
+        if (!report.isMomentGreen()) {
+            context.terminal().say("To see which steps are green: %s", LearnerContext.type("check", lab()));
+        }
         return report.isMomentGreen() ? 0 : 1;
     }
 

@@ -33,6 +33,11 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         return pace().equals(Optional.of(pace));
     }
 
+    /** Returns true as long as the learner needs to be told where the course begins. */
+    public boolean isNewcomer() {
+        return course.isNewcomer(progress);
+    }
+
     /** Returns the named lab. Without a name, it is the lab of the current directory, or else the current lab. */
     public CourseLab lab(String typedOrNull) {
         return course.labOrCurrent(typedOrNull, progress);

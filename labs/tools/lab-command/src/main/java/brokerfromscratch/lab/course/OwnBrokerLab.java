@@ -92,9 +92,6 @@ public final class OwnBrokerLab extends CourseLab {
         if (!context.hasPace(Pace.DESIGN)) {
             context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
         }
-        if (context.pace().isEmpty() && (shared.isEmpty() || !context.progress().lab(lab()).hasResults())) {
-            context.terminal().say("  faster  %s   you write only the rules", LearnerContext.type("start --tasks"));
-        }
         shared.remarkOnNoRecord().ifPresent(remark -> context.terminal().say("%n%s", remark));
         offerOurs(step.number(), context.terminal());
     }

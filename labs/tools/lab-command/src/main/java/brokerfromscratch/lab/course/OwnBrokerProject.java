@@ -110,6 +110,11 @@ public final class OwnBrokerProject {
                 .equals(OwnBrokerSource.EMPTY.files().getOrDefault(MarkedLayer.name(sources, file), "").lines().toList()));
     }
 
+    /** Returns true until the learner has started one of its labs, or has written to it. */
+    public boolean isUnbegun() {
+        return ProjectRecord.in(sources).isEmpty() && isEmpty();
+    }
+
     /** In a new clone, a project that has lost its record can look just like one from before release 11. */
     public Optional<String> remarkOnNoRecord() {
         var isUnexplained = ProjectRecord.in(sources).isEmpty() && record().equals(ProjectRecord.NONE) && !isEmpty();

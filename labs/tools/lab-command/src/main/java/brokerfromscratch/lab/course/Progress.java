@@ -105,6 +105,10 @@ public final class Progress {
         return isNew() && route().isEmpty();
     }
 
+    boolean hasSolvedStep() {
+        return read().labs.values().stream().anyMatch(LabProgress::hasSolvedStep);
+    }
+
     /** The number of the lab that was started last. */
     public Optional<String> current() {
         return Optional.ofNullable(read().current);

@@ -4,9 +4,9 @@ import brokerfromscratch.lab.course.Route.Offer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What follows the finale of a route. {@code lab} and all finales take it from here, so they give the same advice. */
+/** What a route offers after its finale, and which of that the learner has done. */
 public record RouteEnd(LearnerContext context, Route route) {
-    static final String PUBLISH = "hand-in --publish ../my-broker";
+    public static final String PUBLISH = "hand-in --publish ../my-broker";
 
     /** Returns what the learner can do after this route, apart from showing their work. */
     public List<Offer> offers() {
@@ -57,37 +57,8 @@ public record RouteEnd(LearnerContext context, Route route) {
         return new Offer("--route " + other.name(), other.title());
     }
 
-    /** Returns the last lines of a finale that has passed. Call {@link Milestones#finalePassed} first. */
-    public List<String> advice() {
-        var progress = context.progress();
-        var chosen = context.course().route(progress);
-        var isOnThisRoute = chosen.orElse(route).equals(route);
-        if (isOnThisRoute && goesOn()) {
-            return afterTheExam(nextOffers().get(0));
-        }
-        var lines = new ArrayList<String>();
-        if (route.isFinalePassed(progress)) {
-            lines.add("This is the end of %s.".formatted(route.title()));
-        } else if (chosen.filter(route::equals).isPresent()) {
-            lines.add(Paragraph.indented("", "This run doesn't complete %s, because you haven't finished %s."
-                .formatted(route.title(), Course.inWords(route.open(progress)))));
-        }
-        if (chosen.orElse(route).isFinalePassed(progress)) {
-            lines.add("If you want more:");
-            new RouteEnd(context, chosen.orElse(route)).allOffers().forEach(offer ->
-                lines.add("  %-38s%s".formatted(LearnerContext.type(offer.command()), offer.purpose())));
-        } else {
-            lines.add(new NextStep(context).asParagraph());
-        }
-        return lines;
-    }
-
-    private static List<String> afterTheExam(Offer next) {
-        return List.of("Your broker is finished. To show it: " + LearnerContext.type(PUBLISH),
-            "The course goes on with %s: %s".formatted(next.purpose(), LearnerContext.type(next.command())));
-    }
-
-    private List<Offer> allOffers() {
+    /** Returns all that is left to try, including the other routes. */
+    public List<Offer> allOffers() {
         var offers = new ArrayList<>(List.of(new Offer(PUBLISH, "a folder that shows your work")));
         offers.addAll(openOffers());
         context.course().routes().stream().map(RouteEnd::offerOf).filter(other -> !isDone(other)).forEach(offers::add);

@@ -4,9 +4,8 @@ import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.tasks.NextStep;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,13 +35,20 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
             terminal.say("The broker lost data: see BROKEN above.");
         } else if (outcome.unfinished().isPresent()) {
             terminal.say("No lines were lost, but the counts couldn't be checked.");
-        } else if (!mine && Progress.of(repository).isUndecided()) {
-            terminal.say("Next, build the small broker yourself, task by task:%n  %s.", Course.firstStep());
-            terminal.say("Or see how Kafka itself does it: %s%n", LearnerContext.type("--route short"));
-        } else if (!mine) {
-            terminal.say("Next, write part of this broker yourself:%n  %s.%n", Course.howToBegin("02"));
+        } else {
+            tellNextStep(LearnerContext.at(repository, terminal));
         }
         terminal.say(totals(outcome));
+    }
+
+    public static void tellNextStep(LearnerContext context) {
+        NextStep.ifKnown(context).ifPresent(next -> {
+            next.lines().forEach(context.terminal()::say);
+            if (context.progress().isUndecided()) {
+                context.terminal().say("Or see how Kafka itself does it: %s", LearnerContext.type("--route short"));
+            }
+            context.terminal().say("");
+        });
     }
 
     /** The same for the finale, whose story takes the place of the words and the advice, and comes before the totals. */

@@ -12,7 +12,7 @@ import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.Paragraph;
-import brokerfromscratch.lab.course.RouteEnd;
+import brokerfromscratch.lab.tasks.FinaleAdvice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +126,7 @@ public final class Finale {
         new Milestones(context.progress())
             .finalePassed(ending.route().end(), route -> route.equals(ending.route()) || ending.isComplete(route));
         context.terminal().say("");
-        new RouteEnd(context, ending.route()).advice().forEach(context.terminal()::say);
+        new FinaleAdvice(context, ending.route()).lines().forEach(context.terminal()::say);
     }
 
     private BrokerCluster cluster() throws IOException {

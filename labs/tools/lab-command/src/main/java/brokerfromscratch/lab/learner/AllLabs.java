@@ -38,8 +38,7 @@ final class AllLabs {
     /** Returns true if all labs are green so far, and their code works together. */
     boolean check() throws IOException, InterruptedException {
         if (started.isEmpty()) {
-            throw new LabException("you haven't started a lab of the large broker yet. To begin: "
-                + OperatingSystem.labCommand() + " start 02");
+            throw new LabException("--mine checks the large broker's labs, such as lab 02, and you haven't started one");
         }
         var allGreen = true;
         try (var engine = CheckEngine.open(repository)) {

@@ -211,8 +211,9 @@ public final class CheckCommand implements Callable<Integer> {
                 if (report.has(Verdict.Kind.FAILED) && context.hasPace(Pace.TASKS)) {
                     TaskStartText.sayIfOutdated(context);
                 }
-                TaskRoute.through(lab, context).filter(any -> report.exitCode() == 0).flatMap(TaskRoute::advice)
-                    .ifPresent(terminal::say);
+                if (report.exitCode() == 0 || context.isNewcomer()) {
+                    ProgressUpdate.sayNextStep(context, report.exitCode() == 0);
+                }
             }
             return report.exitCode();
         }
@@ -235,7 +236,9 @@ public final class CheckCommand implements Callable<Integer> {
             throw new WrongUse("--mine checks every lab you've started, so it cannot be combined with lab '%s'"
                 .formatted(typed));
         }
-        return new AllLabs(repository, terminal).check() ? 0 : 1;
+        var isGreen = new AllLabs(repository, terminal).check();
+        ProgressUpdate.sayNextStep(LearnerContext.at(repository, terminal), isGreen);
+        return isGreen ? 0 : 1;
     }
 
     private CheckJob jobFor(CourseLab lab) {

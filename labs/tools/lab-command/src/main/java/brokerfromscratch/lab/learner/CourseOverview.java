@@ -4,13 +4,14 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Night;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.util.Objects;
@@ -31,8 +32,12 @@ public final class CourseOverview {
             context.terminal().say("%s", mishap.get().text());
             return;
         }
-        context.course().forNewcomer(context.progress())
-            .ifPresentOrElse(route -> welcome(route, context), () -> showPlace(context));
+        var next = NextStep.of(context);
+        if (next.kind() == NextStep.Kind.BEGINNING && context.pace().isEmpty()) {
+            welcome(next, context);
+        } else {
+            showPlace(next, context);
+        }
         if (context.course().route(context.progress()).filter(route -> new RouteEnd(context, route).goesOn()).isEmpty()) {
             other("--route", "the other routes, and how to choose one", context);
         }
@@ -44,41 +49,43 @@ public final class CourseOverview {
         other("--help", "the commands", context);
     }
 
-    private static void welcome(Route route, LearnerContext context) {
+    private static void welcome(NextStep next, LearnerContext context) {
         var terminal = context.terminal();
         terminal.say("You build a broker for Kafka's own clients. We recommend the small broker,");
         terminal.say("%s: %s.%n", Pace.TASKS.title(), Pace.TASKS.meaning());
-        for (var lab : route.labs().stream().map(context.course()::lab).toList()) {
+        var labs = context.course().ownBrokerLabs();
+        for (var lab : labs) {
             var file = lab.file();
-            terminal.say("%s %s %-34s %3d min", lab.lab().equals(route.labs().get(0)) ? "->" : "  ", lab.lab(), file.title(),
-                file.taskMinutes());
+            terminal.say("%s %s %-34s %3d min", lab == labs.get(0) ? "->" : "  ", lab.lab(), file.title(), file.taskMinutes());
         }
         terminal.say("      Then an exam kills, pauses and cuts off your nodes.");
         terminal.say("");
-        sayNextStep(context);
+        next.lines().forEach(terminal::say);
         terminal.say("");
-        other("--route short", "or see how Kafka itself does it, in six evenings", context);
+        if (context.isNewcomer()) {
+            other("--route short", "or see how Kafka itself does it, in six evenings", context);
+        } else {
+            other("--pace", "or write more of it yourself", context);
+        }
     }
 
-    private static void showPlace(LearnerContext context) {
+    private static void showPlace(NextStep next, LearnerContext context) {
         var terminal = context.terminal();
         var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
         var isOpen = context.course().afterRoute(context.progress()).isPresent();
         if (!isFromScratch || isOpen) {             // otherwise, what follows the exam needs the room
             introduce(isFromScratch, context);
         }
-        context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),
+        context.course().route(context.progress()).ifPresentOrElse(route -> show(route, next, context),
             () -> context.course().parts().forEach(part -> inOneLine(part, context)));
         terminal.say("");
-        sayNextStep(context);
+        next.lines().forEach(terminal::say);
         terminal.say("");
         if (context.progress().isNew() && !isFromScratch) {
             other("--route scratch", "or build the small broker", context);
         }
-        var pace = context.pace();
-        if (isFromScratch && isOpen && (pace.isPresent() || context.progress().isNew())) {
-            other(pace.isEmpty() ? "--pace tasks" : "--pace",
-                pace.isEmpty() ? "or write only its rules, in half the time" : "write more or less of it yourself", context);
+        if (isFromScratch && isOpen && context.pace().isPresent()) {
+            other("--pace", "write more or less of it yourself", context);
         }
     }
 
@@ -95,42 +102,45 @@ public final class CourseOverview {
         terminal.say("");
     }
 
-    private static void show(Route route, LearnerContext context) {
+    private static void show(Route route, NextStep next, LearnerContext context) {
         var progress = context.progress();
         var done = route.labs().stream().filter(lab -> progress.lab(lab).isFinished()).count();
         context.terminal().say("You are on %s: %d of %d evenings done.", route.title(), done, route.labs().size());
-        var open = progress.current().filter(lab -> !progress.lab(lab).isFinished())
-            .or(() -> context.course().next(progress.current().orElse(""), progress));
-        var here = TaskRoute.current(context).filter(any -> route.isFromScratch() && !context.course().ownBroker().isEmpty())
-            .map(TaskRoute::labInTurn).or(() -> open).filter(lab -> !route.isFinished(progress));
         var needsRoom = route.isFromScratch() && route.isFinished(progress);        // for what follows its exam
         route.labs().stream().map(context.course()::lab).filter(CourseLab::exists)
             .filter(lab -> !needsRoom || !state(lab, context).equals("done"))
-            .forEach(lab -> show(lab, here.filter(lab.lab()::equals).isPresent(), route, context));
+            .forEach(lab -> show(lab, next, route, context));
         var isPassed = route.isFinalePassed(progress);
-        context.terminal().say("%s %-21s %s%s", route.isFinished(progress) && !isPassed ? "->" : "  ", "the finale",
+        context.terminal().say("%s %-21s %s%s", mark(next.kind() == NextStep.Kind.FINALE), "the finale",
             isPassed ? "done; to repeat it: " : begun(route, context), LearnerContext.type(route.end()));
-        showOffers(new RouteEnd(context, route), isPassed && route.isFromScratch(), context);
+        showOffers(new RouteEnd(context, route), next, context);
     }
 
-    private static void showOffers(RouteEnd end, boolean marksNext, LearnerContext context) {
-        var next = end.nextOffers().stream().findFirst().filter(any -> marksNext);
+    private static void showOffers(RouteEnd end, NextStep next, LearnerContext context) {
         var label = "and after it";
         for (var offer : end.offers()) {
-            context.terminal().say("%s %-21s %s: %s", next.equals(Optional.of(offer)) ? "->" : "  ", label, offer.purpose(),
+            var isNext = end.goesOn() && offer.lab().orElse(offer.command()).equals(next.subject());
+            context.terminal().say("%s %-21s %s: %s", mark(isNext), label, offer.purpose(),
                 end.isDone(offer) ? "done" : LearnerContext.type(offer.command()));
             label = "";
         }
     }
 
     /** Prints a lab of a route, and the chapter that comes before it. */
-    private static void show(CourseLab lab, boolean isNext, Route route, LearnerContext context) {
-        var isChapterNext = isNext && route.chapterDueBefore(lab.lab(), context.progress()).isPresent();
+    private static void show(CourseLab lab, NextStep next, Route route, LearnerContext context) {
         Optional.ofNullable(route.chapters().get(lab.lab())).map(context.course()::lab).ifPresent(chapter -> context.terminal()
-            .say("%s %s %-18s a chapter with exercises: %s", isChapterNext ? "->" : "  ", chapter.lab(), chapter.name(),
-                LearnerContext.type("book", chapter.lab())));
-        context.terminal().say("%s %s %-18s %3d min   %s", isNext && !isChapterNext ? "->" : "  ", lab.lab(), lab.name(),
+            .say("%s %s %-18s a chapter with exercises: %s", mark(next.subject().equals("book " + chapter.lab())), chapter.lab(),
+                chapter.name(), LearnerContext.type("book", chapter.lab())));
+        context.terminal().say("%s %s %-18s %3d min   %s", mark(isNext(lab, next, route)), lab.lab(), lab.name(),
             minutes(lab, context), state(lab, context));
+    }
+
+    private static boolean isNext(CourseLab lab, NextStep next, Route route) {
+        return next.kind() == NextStep.Kind.BEGINNING ? lab.lab().equals(route.labs().get(0)) : next.subject().equals(lab.lab());
+    }
+
+    private static String mark(boolean isNext) {
+        return isNext ? "->" : "  ";
     }
 
     private static String begun(Route route, LearnerContext context) {
@@ -152,10 +162,6 @@ public final class CourseOverview {
         context.terminal().say("  %-23s%s", LearnerContext.type(command), purpose);
     }
 
-    private static void sayNextStep(LearnerContext context) {
-        context.terminal().say(TaskRoute.nextStep(context).asParagraph());
-    }
-
     /** Prints each lab, and each chapter without one. */
     public static void show() {
         show(LearnerContext.ofThisCommand());
@@ -163,11 +169,12 @@ public final class CourseOverview {
 
     static void show(LearnerContext context) {
         for (var part : context.course().parts()) {
-            context.terminal().say("%s", part.title());
+            var isByTasks = part.labs().stream().anyMatch(lab -> isTimedByTasks(lab, context));
+            context.terminal().say("%s%s", part.title(), isByTasks ? ", " + Pace.TASKS.title() : "");
             part.labs().stream().filter(lab -> lab.exists() || lab.isChapterOnly()).forEach(lab -> show(lab, context));
         }
         context.terminal().say("");
-        sayNextStep(context);
+        NextStep.of(context).lines().forEach(context.terminal()::say);
     }
 
     private static void show(CourseLab lab, LearnerContext context) {
@@ -188,7 +195,13 @@ public final class CourseOverview {
     }
 
     private static int minutes(CourseLab lab, LearnerContext context) {
-        return TaskRoute.through(lab, context).isPresent() ? lab.file().taskMinutes() : lab.file().minutes();
+        return isTimedByTasks(lab, context) ? lab.file().taskMinutes() : lab.file().minutes();
+    }
+
+    /** Until the small broker has a pace, its labs are listed at the one that we recommend. */
+    private static boolean isTimedByTasks(CourseLab lab, LearnerContext context) {
+        return lab instanceof OwnBrokerLab
+            && context.pace().map(Pace.TASKS::equals).orElseGet(context.course().ownBroker()::isUnbegun);
     }
 
     private static String state(CourseLab lab, LearnerContext context) {
@@ -200,7 +213,7 @@ public final class CourseOverview {
 
     private static String state(LabFile lab, LabProgress progress) {
         if (progress.isFinished()) {
-            return progress.isStarted() ? "done" + NextStep.redNow(lab, progress) : "done; there is a new edition";
+            return progress.isStarted() ? "done" + progress.redNow(lab) : "done; there is a new edition";
         }
         var green = lab.steps().stream().filter(step -> progress.isGreen(step.number())).count();
         var before = progress.earlierEdition() == 0 ? "" : "; edition %d is done".formatted(progress.earlierEdition());

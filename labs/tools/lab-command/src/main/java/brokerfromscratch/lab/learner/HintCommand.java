@@ -10,6 +10,7 @@ import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskHelp;
@@ -46,7 +47,8 @@ public final class HintCommand extends LearnerCommand {
         var hints = open.map(task -> Hints.ofTask(context, task)).orElseGet(() -> Hints.ofStep(context, lab, step));
         var route = TaskRoute.through(lab, context);
         if (open.isEmpty() && hints.task() != null && typedStep == null && route.orElseThrow().stepIn(lab.lab()).isPresent()) {
-            terminal.say("No task is open or failing.%n%s", TaskRoute.nextStep(context).asParagraph());
+            terminal.say("No task is open or failing.");
+            NextStep.of(context).lines().forEach(terminal::say);
             return 0;
         }
         if (hints.all().isEmpty()) {

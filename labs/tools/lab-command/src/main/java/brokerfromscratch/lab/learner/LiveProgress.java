@@ -14,6 +14,7 @@ import java.util.Optional;
  * cancelling a run loses none.
  */
 class LiveProgress implements JobListener {
+    private final LearnerContext context;
     private final CourseLab lab;
     private final Terminal terminal;
     private final Optional<ProgressUpdate> update;
@@ -21,6 +22,7 @@ class LiveProgress implements JobListener {
 
     /** @param saves false if the sources aren't the learner's, or if the caller saves the results */
     LiveProgress(LearnerContext context, CourseLab lab, boolean saves) {
+        this.context = context;
         this.lab = lab;
         this.terminal = context.terminal();
         this.update = saves ? Optional.of(new ProgressUpdate(context, lab)) : Optional.empty();
@@ -58,7 +60,10 @@ class LiveProgress implements JobListener {
     }
 
     void conclude(LabReport report, boolean isGreen) {
-        update.ifPresent(each -> each.conclude(report, isGreen));
+        update.ifPresent(each -> {
+            each.conclude(report, isGreen);
+            ProgressUpdate.sayNextStep(context, isGreen);
+        });
     }
 
     private void say(List<String> lines) {

@@ -15,6 +15,7 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
+import brokerfromscratch.lab.tasks.NextStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,11 @@ public final class MomentCommand extends LearnerCommand {
         }
         var report = run(lab, mine, context);
         if (report.problem() == null) {
-            return lab.afterMoment(report, context);
+            var exitCode = lab.afterMoment(report, context);
+            if (report.isMomentGreen()) {
+                NextStep.of(context).lines().forEach(context.terminal()::say);
+            }
+            return exitCode;
         }
         ReportText.of(inLearnersFiles(report), lab.home(), false, true, context.terminal().showsBlocks())
             .forEach(line -> context.terminal().say("%s", line));

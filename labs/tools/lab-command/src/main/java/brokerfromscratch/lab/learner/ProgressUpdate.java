@@ -7,15 +7,14 @@ import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
-import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.Route;
-import brokerfromscratch.lab.course.RouteEnd;
 import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.tasks.FinaleAdvice;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskRoute;
-import java.util.Optional;
 
 /** Saves the results of a lab's checks in the learner's progress, and says what follows from them. */
 final class ProgressUpdate {
@@ -36,7 +35,7 @@ final class ProgressUpdate {
         new CarriedProgress(context).save();
         context.course().route(context.progress()).filter(Route::isFromScratch).ifPresent(route -> {
             context.terminal().say("");
-            new RouteEnd(context, route).advice().forEach(context.terminal()::say);
+            new FinaleAdvice(context, route).lines().forEach(context.terminal()::say);
         });
     }
 
@@ -90,25 +89,27 @@ final class ProgressUpdate {
 
     void conclude(LabReport report, boolean isGreen) {
         save(report);
-        sayWhatFollows(report, isGreen);
+        sayIfDone(report, isGreen);
     }
 
-    /** Says what comes next, if a job has ended green. Its result must have been saved. */
-    void sayWhatFollows(LabReport report, boolean isGreen) {
-        var terminal = context.terminal();
-        var route = TaskRoute.through(lab, context);
-        var isNewlyFinished = isGreen && !wasFinished && isFinished(lab);
+    /** Leads to the end of the chapter if a job has completed the lab. Its result must have been saved. */
+    void sayIfDone(LabReport report, boolean isGreen) {
         var ending = "Read the end of its chapter: " + LearnerContext.type("book", lab.lab());
-        if (isNewlyFinished) {
+        if (isGreen && !wasFinished && isFinished(lab)) {
             wasFinished = true;
-            terminal.say("The lab is done. %s", ending);
+            context.terminal().say("The lab is done. %s", ending);
         } else if (report.isAllGreen() && !isFinished(lab)) {
-            terminal.say("%s%n%s", TaskRoute.notDoneYet(lab.lab()), ending);
+            context.terminal().say("%s%n%s", TaskRoute.notDoneYet(lab.lab()), ending);
         }
-        var isAtEnd = isNewlyFinished || route.isPresent() && report.isAllGreen();
-        route.filter(any -> isGreen).flatMap(TaskRoute::advice)
-            .or(() -> Optional.of(lab.lab()).filter(any -> isAtEnd).map(new NextStep(context)::after))
-            .ifPresent(next -> NextStep.wrapped(next.strip()).lines().forEach(line -> terminal.say("%s", line)));
+    }
+
+    /** After a failure, it names only code to write, because any other step would lead past that failure. */
+    static void sayNextStep(LearnerContext context, boolean isGreen) {
+        var next = NextStep.of(context);
+        if (isGreen || next.kind() == NextStep.Kind.CODE || next.kind() == NextStep.Kind.BEGINNING) {
+            context.terminal().say("");
+            next.lines().forEach(context.terminal()::say);
+        }
     }
 
     private boolean isFinished(CourseLab any) {

@@ -6,7 +6,6 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.project.Pace;
-import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import java.io.IOException;
@@ -44,9 +43,8 @@ public record RouteChoice(LearnerContext context) {
         context.course().routes().stream().filter(Route::isFromScratch)
             .forEach(route -> context.progress().routeChosen(route.name()));
         var project = context.course().ownBroker();
-        var isUnbegun = project.isEmpty() && ProjectRecord.in(project.sources()).isEmpty();
         var mustNameStep = pace == Pace.TASKS && ProjectCheck.isRecordLost(context);
-        if (isUnbegun || mustNameStep) {
+        if (project.isUnbegun() || mustNameStep) {
             context.progress().paceChosen(pace);
         } else if (!context.hasPace(pace)) {
             new ProjectCheck(context).newerRelease().ifPresent(Mishap::refuse);

@@ -9,6 +9,7 @@ import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.StartRequest;
 import brokerfromscratch.lab.tasks.StubRequest;
@@ -16,6 +17,9 @@ import brokerfromscratch.lab.tasks.TaskNames;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,16 +81,12 @@ public final class StartCommand extends LearnerCommand {
         if (tasks && namesPlace && !(lab(context) instanceof OwnBrokerLab)) {
             throw new WrongUse("--tasks is for labs 31 to 38, as in " + LearnerContext.type("start 33 3 --tasks"));
         }
-        var isNewcomer = !namesPlace && !tasks && context.course().forNewcomer(context.progress()).isPresent();
-        tasks |= isNewcomer && context.terminal().isInteractive() && context.course().ownBroker().isEmpty();
+        var isFirstStart = !namesPlace && context.progress().isUndecided();
+        tasks |= isFirstStart && context.terminal().isInteractive() && context.isNewcomer();
         if (tasks && chosen == null) {
             new RouteChoice(context).choose(Pace.TASKS);
         }
         start(chosen, context);
-        if (isNewcomer && !tasks) {
-            context.terminal().say("%nWe recommend beginning with the small broker instead: %s",
-                LearnerContext.type("start --tasks"));
-        }
         return 0;
     }
 
@@ -120,17 +120,50 @@ public final class StartCommand extends LearnerCommand {
             var target = new Stop(Integer.parseInt(lab.lab()), lab.file().step(stepOrNull).number());
             new TaskStart(context, StartRequest.ofStep(target, ours)).run(OwnBrokerProject.restoring(target, false));
         } else {
-            lab.start(stepOrNull, ours, context);
+            open(lab, stepOrNull, context);
         }
+    }
+
+    /** A lab's opening is longer than a screen, so a remark stands both before and after it. */
+    private void open(CourseLab lab, Integer stepOrNull, LearnerContext context) throws IOException {
+        Optional.ofNullable(stepOrNull).ifPresent(lab.file()::step);        // fails before the remark promises anything
+        var remark = Stream.concat(whatItChooses(lab, context).stream(), whatItPasses(lab, context).stream()).toList();
+        if (!remark.isEmpty()) {
+            context.terminal().say("%s%n", String.join(System.lineSeparator(), remark));
+        }
+        lab.start(stepOrNull, ours, context);
+        if (!remark.isEmpty()) {
+            context.terminal().say("%n%s", String.join(System.lineSeparator(), remark));
+        }
+    }
+
+    private static List<String> whatItChooses(CourseLab lab, LearnerContext context) {
+        var course = context.course();
+        var route = course.routeChosenBy(lab.lab(), context.progress()).map(each -> "This puts you on " + each.title());
+        if (lab instanceof OwnBrokerLab && context.pace().isEmpty() && course.ownBroker().isUnbegun()) {
+            return List.of(route.orElse("This begins the small broker") + ", at a pace where you write it all.",
+                "We recommend going task by task, in half the time: " + LearnerContext.type("start --tasks"));
+        }
+        if (!context.isNewcomer()) {
+            return List.of();
+        }
+        return route.map(chosen -> List.of(chosen + ".", NextStep.INVITATION)).orElse(List.of(NextStep.INVITATION));
+    }
+
+    /** Without a name, this command opens a lab even if the next step is something else. */
+    private List<String> whatItPasses(CourseLab lab, LearnerContext context) {
+        return Optional.of(context).filter(any -> typed == null).map(NextStep::of)
+            .filter(next -> next.lab().isEmpty() && next.kind() != NextStep.Kind.BEGINNING)
+            .map(next -> List.of("This opens lab %s, for later.".formatted(lab.lab()), next.summary())).orElse(List.of());
     }
 
     private CourseLab lab(LearnerContext context) {
         return context.existingLab(typed == null ? whereYouWere(context) : typed);
     }
 
-    /** The current lab, unless it is finished. */
+    /** Returns the current lab, unless it is finished. If the next step is no lab, it returns one that is still to do. */
     private static String whereYouWere(LearnerContext context) {
         return context.progress().current().filter(lab -> !context.progress().lab(lab).isFinished())
-            .orElseGet(() -> context.course().recommended(context.progress()));
+            .or(() -> NextStep.of(context).lab()).orElseGet(() -> context.course().recommended(context.progress()));
     }
 }

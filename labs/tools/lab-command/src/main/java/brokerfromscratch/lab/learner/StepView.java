@@ -21,6 +21,7 @@ import brokerfromscratch.lab.screen.Standing;
 import brokerfromscratch.lab.screen.StepScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import brokerfromscratch.lab.tasks.TaskRoute;
@@ -155,15 +156,9 @@ final class StepView implements WatchView {
             offers.add("Press a for our answer and our reasoning.");
         }
         if (isLabGreen) {
-            offers.add(isFinished() ? afterLab() : TaskRoute.notDoneYet(lab.lab()));
+            offers.add(isFinished() ? NextStep.of(context).offerAfter(lab.lab()) : TaskRoute.notDoneYet(lab.lab()));
         }
         return offers;
-    }
-
-    private String afterLab() {
-        return TaskRoute.nextStep(context).labAfter(lab.lab())
-            .map(number -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(number).folder()))
-            .orElseGet(() -> TaskRoute.nextStep(context).inOneLine());
     }
 
     private boolean isFinished() {
@@ -222,11 +217,14 @@ final class StepView implements WatchView {
     }
 
     private Optional<String> refusalToGoOn() {
+        if (context.isNewcomer()) {
+            return Optional.of(NextStep.INVITATION);
+        }
         if (!isFinished()) {
             return Optional.of("This lab isn't done yet. To start another: " + LearnerContext.type("start", "NN"));
         }
-        return TaskRoute.nextStep(context).labAfter(lab.lab()).isPresent() ? Optional.empty()
-            : Optional.of("No labs are left on this route.");
+        var next = NextStep.of(context);
+        return next.lab().isPresent() ? Optional.empty() : Optional.of(next.summary());
     }
 
     // ---- pages ----

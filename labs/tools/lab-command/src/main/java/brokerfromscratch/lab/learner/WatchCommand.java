@@ -7,12 +7,12 @@ import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.screen.Window;
 import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
@@ -65,9 +65,7 @@ public final class WatchCommand implements Callable<Integer> {
             project = new WatchedProject(context, opening.isEmpty() ? lab : context.lab(null), command);
             next = watch(project, isChosen, opening);
         }
-        if (context.progress().current().equals(Optional.of(project.lab().lab()))) {
-            context.terminal().say("%s", Paragraph.indented("", TaskRoute.nextStep(context).inOneLine()));
-        }
+        NextStep.of(context).lines().forEach(context.terminal()::say);
         return 0;
     }
 

@@ -9,10 +9,12 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.screen.Checks;
 import brokerfromscratch.lab.screen.Findings;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.TaskHelp;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Prints what is new in the findings of {@code lab watch}, for a pipe, a file or a screen reader. */
 final class WatchPipe {
@@ -74,7 +76,8 @@ final class WatchPipe {
         say("The quick tests", quick.lines());
         TaskHelp.whereToReadOn(TaskHelp.solvedIn(quick, context.course().ownBroker().read())).forEach(terminal::say);
         project.routeIn(lab).filter(route -> route.canGoOn() || quick.exitCode() == 0)
-            .flatMap(route -> route.canGoOn() ? route.advice() : route.example().inWords()).ifPresent(terminal::say);
+            .flatMap(route -> route.canGoOn() ? Optional.of(NextStep.of(context).summary()) : route.example().inWords())
+            .ifPresent(terminal::say);
     }
 
     private void sayProgress(Findings before, Checks checks) {
@@ -100,7 +103,12 @@ final class WatchPipe {
         say(sinceSave(), List.of());
         live.sayReport(report, false, false);
         found.remarks().forEach(terminal::say);
-        update.sayWhatFollows(report, report.isAllGreen());
+        update.sayIfDone(report, report.isAllGreen());
+        if (report.isAllGreen()) {
+            ProgressUpdate.sayNextStep(context, true);
+        } else if (context.isNewcomer()) {
+            terminal.say(NextStep.INVITATION);
+        }
     }
 
     private void say(String heading, List<String> lines) {

@@ -10,6 +10,7 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.screen.Assignment;
 import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.tasks.Mishap;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.Outlook;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.ProjectCheck;
@@ -108,11 +109,11 @@ final class WatchedProject {
         return route.filter(TaskRoute::canGoOn).isPresent();
     }
 
-    /** Returns the lab with which the learner's route continues, if nothing is left to do here. */
+    /** Returns the lab of the next step, if this one is done. Task by task, {@link #canGoOn} leads through the small broker. */
     Optional<CourseLab> nextLab() {
         var number = lab().lab();
-        var isDone = context.progress().lab(number).isFinished() && route.flatMap(TaskRoute::advice).isEmpty();
-        return TaskRoute.nextStep(context).labAfter(number).filter(any -> isDone).map(context::existingLab);
+        return NextStep.of(context).lab().filter(next -> !next.equals(number) && context.progress().lab(number).isFinished())
+            .map(context::existingLab).filter(next -> route.isEmpty() || !(next instanceof OwnBrokerLab));
     }
 
     /** Runs a form of {@code lab start}, and returns its lines instead of printing them. */

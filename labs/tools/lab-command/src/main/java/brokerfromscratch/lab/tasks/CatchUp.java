@@ -60,7 +60,7 @@ record CatchUp(LearnerContext context, Piece task) {
         if (passed.project().state(task) == TaskState.OURS) {
             context.terminal().say("It has our answer. To write your own: %s", LearnerContext.type("start --stub", name()));
         }
-        context.terminal().say("%s", TaskRoute.nextStep(context).asParagraph());
+        NextStep.of(context).lines().forEach(context.terminal()::say);
     }
 
     private String name() {

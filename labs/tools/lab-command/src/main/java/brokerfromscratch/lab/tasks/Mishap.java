@@ -1,7 +1,6 @@
 package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.NextStep;
 import java.util.List;
 import java.util.stream.Stream;
 

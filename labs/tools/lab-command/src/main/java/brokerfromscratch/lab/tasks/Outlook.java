@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param solved  their own answers that have just passed
  * @param example the sentence that leads to the step's example
- * @param advice  what to do at {@link Way#END_OF_LAB}
+ * @param advice  what to offer at {@link Way#END_OF_LAB} once the lab is green
  */
 public record Outlook(Way way, List<Piece> solved, Optional<String> example, boolean isLabFinished, String advice) {
     /** Before a verdict, nothing is on offer. */

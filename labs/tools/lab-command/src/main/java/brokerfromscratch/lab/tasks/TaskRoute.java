@@ -8,7 +8,6 @@ import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabStart;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.OwnBrokerProject;
 import brokerfromscratch.lab.course.Progress;
@@ -57,11 +56,6 @@ public final class TaskRoute {
         return through(context.lab(lab), context);
     }
 
-    /** Tells the learner what to do next, at any pace. */
-    public static NextStep nextStep(LearnerContext context) {
-        return new NextStep(context, lab -> through(lab, context).flatMap(TaskRoute::advice));
-    }
-
     /** Takes over the project's lab and what was earned with it, because Git may have brought it from another computer. */
     public static void followProject(LearnerContext context) {
         var shared = context.course().ownBroker();
@@ -99,7 +93,7 @@ public final class TaskRoute {
     }
 
     /** Returns the lab with the learner's next work. */
-    public String labInTurn() {
+    String labInTurn() {
         return String.valueOf((hasPassedLab() && pending().isEmpty() ? next().orElse(here()) : here()).lab());
     }
 
@@ -151,7 +145,7 @@ public final class TaskRoute {
         var way = way();
         return new Outlook(way, TaskHelp.solvedIn(tested, shared.read()),
             way == Way.TASK_PENDING ? Optional.empty() : example().inWords(), progress.lab(lab.lab()).isFinished(),
-            way == Way.END_OF_LAB ? nextStep(context).inOneLine() : "");
+            way == Way.END_OF_LAB ? NextStep.of(context).offerAfter(lab.lab()) : "");
     }
 
     private Way way() {
@@ -172,8 +166,8 @@ public final class TaskRoute {
             .toList();
     }
 
-    /** Returns the next thing to do. It never leads back to an earlier lab, and is empty once all eight have passed together. */
-    public Optional<String> advice() {
+    /** Returns this route's part of the {@link NextStep}. It never leads back, and is empty once all eight labs have passed. */
+    Optional<String> advice() {
         var pending = pending();
         var mishap = mishap();
         if (mishap.isPresent()) {
@@ -199,7 +193,7 @@ public final class TaskRoute {
     /** Returns a sentence about a finished lab that has failed since, or nothing. */
     private String redNow() {
         var saved = progress.lab(lab().lab());
-        var red = isAtEndOfLab() && saved.isFinished() ? NextStep.redNow(lab().file(), saved) : "";
+        var red = isAtEndOfLab() && saved.isFinished() ? saved.redNow(lab().file()) : "";
         return red.isEmpty() ? "" : "The lab is done%s. For details: %s. ".formatted(red,
             saved.isGreenAlone(lab().file()) ? LearnerContext.type("check", lab().lab()) : LearnerContext.type("check"));
     }
@@ -295,7 +289,7 @@ public final class TaskRoute {
         new CarriedProgress(context).save();
         progress.started(String.valueOf(here.lab()));
         if (pending().isEmpty()) {
-            context.terminal().say("%s", nextStep(context).asParagraph());
+            NextStep.of(context).lines().forEach(context.terminal()::say);
         }
         TaskStartText.sayIfOutdated(context);
     }
@@ -326,7 +320,7 @@ public final class TaskRoute {
             progress.started(String.valueOf(here.lab()));
             context.terminal().highlight("Your project already has all the code for lab %s, so nothing has changed.", lab.lab());
             context.terminal().highlight("To go back to one of its steps: %s STEP", typed);
-            context.terminal().say("%s", nextStep(context).asParagraph());
+            NextStep.of(context).lines().forEach(context.terminal()::say);
         }
     }
 

@@ -9,8 +9,10 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.demo.Finding.Guarantee;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The demo's report")
 class DemoReportTest {
@@ -35,8 +38,10 @@ class DemoReportTest {
 
     @Test
     @DisplayName("recommends the small broker to a newcomer, and the short route as the second choice")
-    void advice() {
-        var lines = report(List.of());
+    void advice(@TempDir Path root) throws IOException {
+        Files.createFile(Files.createDirectories(root.resolve("labs/31-38-own-broker/steps")).resolve("31-own-topics.yaml"));
+
+        var lines = report(outcome(List.of(), Map.of("two", 3L, "words", 3L), Optional.empty()), root);
 
         assertThat(lines.get(lines.size() - 4)).endsWith("lab start --tasks, and open labs/31-38-own-broker in your IDE.");
         assertThat(lines.get(lines.size() - 3)).endsWith("lab --route short");
@@ -101,7 +106,11 @@ class DemoReportTest {
     }
 
     private static List<String> report(Demo.Outcome outcome) {
-        var repository = new Repository(Path.of("somewhere"));
+        return report(outcome, Path.of("somewhere"));
+    }
+
+    private static List<String> report(Demo.Outcome outcome, Path root) {
+        var repository = new Repository(root);
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(new PrintStream(out, true, StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         var broker = new Broker(repository.demos().resolve("run-1"), BrokerJar.of(repository.brokerJar()));

@@ -73,8 +73,9 @@ class OwnChecksTest {
 
         assertThat(check(32, Status.FAILED)).doesNotContain("The lab is done");
 
-        assertThat(check(32, Status.NOT_RUN)).contains("an earlier lab's check is red now", "lab check 32");
-        assertThat(check(32, Status.PASSED)).doesNotContain("is red now");
+        assertThat(check(32, Status.NOT_RUN))
+            .containsIgnoringWhitespaces("an earlier lab's check is red now", "lab check 32");
+        assertThat(check(32, Status.PASSED)).doesNotContainPattern("red\\s+now");
     }
 
     @Test

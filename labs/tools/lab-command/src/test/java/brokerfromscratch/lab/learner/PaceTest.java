@@ -20,9 +20,9 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.StartRequest;
-import brokerfromscratch.lab.tasks.TaskRoute;
 import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -243,7 +243,7 @@ class PaceTest {
     }
 
     private String next() {
-        return printed(context -> context.terminal().say("%s", TaskRoute.nextStep(context).inOneLine()));
+        return printed(context -> context.terminal().say("%s", NextStep.of(context).summary()));
     }
 
     private String printed(Consumer<LearnerContext> command) {

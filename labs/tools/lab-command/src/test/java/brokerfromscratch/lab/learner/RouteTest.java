@@ -6,9 +6,9 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
-import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Night;
-import brokerfromscratch.lab.course.RouteEnd;
+import brokerfromscratch.lab.tasks.FinaleAdvice;
+import brokerfromscratch.lab.tasks.NextStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ class RouteTest {
         });
 
         assertThat(order).containsExactly("02", "06", "07", "13", "17", "20");
-        assertThat(learner.firstScreen()).contains("6 of 6 evenings done", "-> the finale", "That completes the short route",
+        assertThat(learner.firstScreen()).contains("6 of 6 evenings done", "-> the finale", "Next is the finale",
             "lab demo --mine --brokers 3");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
@@ -61,7 +61,7 @@ class RouteTest {
 
         new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         assertThat(learner.firstScreen()).contains("done; to repeat it", "lab hand-in --publish ../my-broker")
-            .doesNotContain("->", "Now its finale");
+            .doesNotContain("->", "Next is the finale");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 
@@ -152,7 +152,7 @@ class RouteTest {
 
         new Milestones(learner.progress()).finalePassed("incident night");
 
-        assertThat(learner.firstScreen()).contains("done; to repeat it", "Try the other incidents").doesNotContain("->");
+        assertThat(learner.firstScreen()).contains("done; to repeat it", "Next is the other incidents").doesNotContain("->");
         assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 
@@ -216,8 +216,8 @@ class RouteTest {
         learner.progress().routeChosen("short");
         finish("02", "06", "07", "13", "17", "20", "14");
 
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("-> the finale", "Now its finale")
-            .doesNotContain("Next lab");
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("-> the finale", "Next is the finale")
+            .doesNotContain("Next is lab");
     }
 
     @Test
@@ -227,7 +227,7 @@ class RouteTest {
         new Milestones(learner.progress()).finalePassed("demo --mine --brokers 3");
         var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
 
-        var advice = new RouteEnd(context, course.routes().get(0)).advice();
+        var advice = new FinaleAdvice(context, course.routes().get(0)).lines();
 
         assertThat(advice).hasSize(2).first().asString().contains("doesn't complete the short route", "lab 13");
         assertThat(learner.firstScreen()).contains(advice.get(1), "lab start 13");
@@ -247,14 +247,14 @@ class RouteTest {
         finish("23");
         assertThat(nextOffer()).endsWith("lab book 19");
         assertThat(learner.firstScreen().replaceAll("\\s+", " ")).contains("word count: done").containsOnlyOnce("lab start 13")
-            .containsSubsequence("Try high availability", "then Kubernetes", "then the Kubernetes lab");
+            .containsSubsequence("Next is high availability", "After that, Kubernetes", "then the Kubernetes lab");
 
         learner.progress().started("26");
         assertThat(nextOffer()).endsWith("lab start 26");
 
         finish("26");
         assertThat(nextOffer()).endsWith("lab book production-cluster");
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("Try a production cluster", "then retention");
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("Next is a production cluster", "After that, retention");
         assertThat(course.recommended(learner.progress())).isEqualTo("03");
 
         finish("03");
@@ -266,7 +266,7 @@ class RouteTest {
         }
         assertThat(nextOffer()).isEmpty();
         assertThat(labAfterCurrent()).isEmpty();
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("this is the end of the course");
+        assertThat(learner.firstScreen()).contains("This is the end of the course");
     }
 
     @Test
@@ -299,7 +299,7 @@ class RouteTest {
 
         finish("23");
         assertThat(nextOffer()).isEmpty();
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("this is the end of the course", "lab --route");
+        assertThat(learner.firstScreen()).contains("This is the end of the course", "lab --route");
     }
 
     @Test
@@ -323,9 +323,10 @@ class RouteTest {
         passTheExam();
         var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
 
-        var advice = new RouteEnd(context, course.route(learner.progress()).orElseThrow()).advice();
+        var advice = new FinaleAdvice(context, course.route(learner.progress()).orElseThrow()).lines();
 
-        assertThat(advice).hasSize(2).last().asString().contains("goes on with high availability").endsWith("lab book 19");
+        assertThat(advice).filteredOn(line -> line.startsWith("Next is")).singleElement().asString()
+            .contains("high availability").endsWith("lab book 19");
     }
 
     @Test
@@ -355,7 +356,7 @@ class RouteTest {
 
     private Optional<String> labAfterCurrent() {
         var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
-        return new NextStep(context).labAfter(context.progress().current().orElseThrow());
+        return NextStep.of(context).lab();
     }
 
     private void load(String sample) throws IOException {

@@ -88,7 +88,7 @@ class WayTest {
         assertThat(course.overview()).contains("Now run its moment:", "lab moment 02");
 
         new Milestones(course.progress()).momentChecked(course.lab().file(), true);
-        assertThat(course.overview()).contains("02 segments           30 min   done", "It is done.");
+        assertThat(course.overview()).contains("02 segments           30 min   done", "No labs are left");
     }
 
     @Test
@@ -113,7 +113,7 @@ class WayTest {
         course.progress().routeChosen("all");
         course.progress().started("02");
         course.finish();
-        assertThat(course.overview()).contains("It is done. Next lab: ", "lab start 07");
+        assertThat(course.overview()).contains("Next is lab 07-groups: ", "lab start 07");
 
         course.finish("07");
         assertThat(course.overview()).contains("lab start 01");
