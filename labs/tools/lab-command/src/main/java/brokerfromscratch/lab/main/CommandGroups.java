@@ -14,6 +14,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * {@code --all}, it has all of them by purpose, and those without a group come last.
  */
 final class CommandGroups implements IHelpSectionRenderer {
+    private static final List<String> WORK = List.of("start", "watch", "check", "moment");
+    private static final List<String> STUCK = List.of("hint", "solution", "reset", "which");
     private static final Map<String, List<String>> GROUPS = groups();
     private static final String FIRST_EVENING = """
 
@@ -36,14 +38,19 @@ final class CommandGroups implements IHelpSectionRenderer {
     private static Map<String, List<String>> groups() {
         var groups = new LinkedHashMap<String, List<String>>();
         groups.put("Try it", List.of("demo", "run", "console", "look", "kafka", "zookeeper", "site", "connect", "compare"));
-        groups.put("Work through the labs", List.of("start", "watch", "check", "moment"));
-        groups.put("Stuck", List.of("hint", "solution", "reset", "which"));
+        groups.put("Work through the labs", WORK);
+        groups.put("Stuck", STUCK);
         groups.put("Look inside", List.of("break", "diagnose", "incident", "jshell"));
         groups.put("Read", List.of("book", "slides"));
         groups.put("In a class", List.of("hand-in", "grade"));
         groups.put("Set up", List.of("doctor", "import", "completion"));
         groups.put("For authors", List.of("author"));
         return groups;
+    }
+
+    /** Returns true for a command with which a learner does a lab. */
+    static boolean isForLabs(String command) {
+        return WORK.contains(command) || STUCK.contains(command);
     }
 
     static void arrange(CommandLine lab) {

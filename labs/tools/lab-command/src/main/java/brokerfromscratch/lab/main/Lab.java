@@ -1,9 +1,7 @@
 package brokerfromscratch.lab.main;
 
-import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
@@ -42,9 +40,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -52,7 +50,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code lab} command. The scripts {@code lab} and {@code lab.cmd} build its jar if necessary, and start it. */
 @Command(name = "lab", synopsisSubcommandLabel = "COMMAND",
@@ -89,15 +86,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         GradeCommand.class,
         ImportCommand.class})
 final class Lab implements Callable<Integer> {
-    private static final int WRONG_USE = 2;
-    private static final Pattern MISSING = Pattern.compile("^Missing required parameter: '([^']+)'$");
-    private static final Pattern NOT_A_NUMBER = Pattern.compile(
-        "^Invalid value for (?:positional parameter at index \\S+ \\(|option ')([^')]+).*: ('[^']*') is not an? (?:int|long)$");
-
     /** Commands that earlier versions had, and what to use instead. */
     private static final Map<String, String> REPLACED = Map.of(
         "predict", "a lab's questions and answers are in its chapter: %s book NN",
-        "skip", "you can do the labs in any order, so just start the one you want: %s start NN",
         "replay", "to repeat a run with the seed that a failing check printed: %s check NN --seed N");
 
     @Spec
@@ -127,7 +118,7 @@ final class Lab implements Callable<Integer> {
         try {
             return commandLine().execute(withHelpLast(arguments));
         } catch (NoClassDefFoundError e) {
-            return failed(e);
+            return Errors.failed(e);
         }
     }
 
@@ -149,8 +140,8 @@ final class Lab implements Callable<Integer> {
         lab.getSubcommands().get("kafka").setStopAtPositional(true);        // everything after the tool's name is for the tool
         lab.getSubcommands().get("zookeeper").setStopAtPositional(true);
         lab.setExecutionStrategy(Lab::run);
-        lab.setParameterExceptionHandler(Lab::wrongUse);
-        lab.setExecutionExceptionHandler((e, commandLine, parsed) -> failed(e));
+        lab.setParameterExceptionHandler(Errors::wrongUse);
+        lab.setExecutionExceptionHandler((e, commandLine, parsed) -> Errors.failed(e, commandLine));
         return lab;
     }
 
@@ -168,6 +159,19 @@ final class Lab implements Callable<Integer> {
             }
         }
         return new CommandLine.RunLast().execute(parsed);
+    }
+
+    /** Returns the learner's place for advice after an error. It's empty if reading it fails, so that the first error stays. */
+    static Optional<LearnerContext> learnerIfReadable() {
+        try {
+            var context = LearnerContext.ofThisCommand();
+            if (Jdk.hasCompiler()) {
+                TaskRoute.followProject(context);
+            }
+            return Optional.of(context);
+        } catch (LabException e) {
+            return Optional.empty();
+        }
     }
 
     /** The command is not listed. With any arguments, it fails with one line. */
@@ -210,35 +214,5 @@ final class Lab implements Callable<Integer> {
     private int completion() {
         System.out.print(AutoComplete.bash("lab", spec.commandLine()));
         return 0;
-    }
-
-    private static int wrongUse(CommandLine.ParameterException e, String[] arguments) {
-        var command = e.getCommandLine().getCommandSpec().qualifiedName().substring("lab".length());
-        System.err.println("lab: " + whatIsWrong(e) + ". For help: " + OperatingSystem.labCommand() + command + " --help");
-        return WRONG_USE;
-    }
-
-    private static String whatIsWrong(CommandLine.ParameterException e) {
-        if (e instanceof UnmatchedArgumentException unmatched) {
-            var guesses = unmatched.getSuggestions();
-            return "'" + unmatched.getUnmatched().get(0) + "' is not a known command or option"
-                + (guesses.isEmpty() ? "" : "; did you mean " + guesses.get(0));
-        }
-        var words = e.getMessage().lines().findFirst().orElse("the arguments are not valid");
-        return NOT_A_NUMBER.matcher(MISSING.matcher(words).replaceAll("$1 is missing"))
-            .replaceAll("$1 must be a whole number, but it was $2");
-    }
-
-    private static int failed(Throwable thrown) {
-        var e = Jdk.explanationOf(thrown).map(Throwable.class::cast).orElse(thrown);
-        if (e instanceof LabException || e instanceof BrokerFailure) {
-            System.err.println("lab: " + e.getMessage());
-        } else if (e instanceof IOException) {
-            System.err.println("lab: disk or network error: " + e);
-        } else {
-            System.err.println("lab: this is a bug in the lab command");
-            e.printStackTrace();
-        }
-        return e instanceof WrongUse ? WRONG_USE : e instanceof NotJudged ? NotJudged.EXIT_CODE : 1;
     }
 }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The lab command")
 class LabTest {
@@ -134,7 +136,7 @@ class LabTest {
         assertThat(Lab.execute("completion")).isZero();
         assertThat(text(out)).startsWith("#!/usr/bin/env bash").contains("complete -F _complete_lab", "watch");
 
-        var calls = new String[][] {{"predict", "02", "--answer", "1,3"}, {"skip", "01"}, {"replay", "4711", "--lab", "03"}};
+        var calls = new String[][] {{"predict", "02", "--answer", "1,3"}, {"replay", "4711", "--lab", "03"}};
         for (var call : calls) {
             err.reset();
             assertThat(Lab.execute(call)).as(String.join(" ", call)).isEqualTo(2);
@@ -151,6 +153,29 @@ class LabTest {
 
         Lab.execute("demo", "--keeep");
         assertThat(text(err)).contains("'--keeep' is not a known command or option", "did you mean --keep");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"strat, start", "chek, check", "Watch, watch", "handin, hand-in", "sol, solution", "all, --all"})
+    @DisplayName("takes a word that is one slip away from a command, or its beginning, for a typo")
+    void typos(String word, String meant) {
+        assertThat(Lab.execute(word)).isEqualTo(2);
+        assertThat(text(err).lines()).singleElement().asString().contains("did you mean " + meant + ".");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"next, lab start", "test, lab check", "skip, lab start --ours", "2, lab start 02", "begin, --help",
+        "init, --help", "--version, --help", "hint 99, lab --all", "check --next, check --help"})
+    @DisplayName("answers any other guess with the command that does it, if there is one, and leads a newcomer to the course")
+    void otherGuesses(String words, String command) throws IOException {
+        Files.createFile(Files.createDirectories(root.resolve("labs/31-38-own-broker/steps")).resolve("31-own-topics.yaml"));
+
+        assertThat(Lab.execute(words.split(" "))).isEqualTo(2);
+
+        var lines = text(err).lines().toList();
+        assertThat(lines.get(lines.size() - 2)).endsWith(command);
+        assertThat(lines.get(lines.size() - 1)).contains("lab start --tasks");
+        assertThat(text(err)).doesNotContain("did you mean");
     }
 
     private static String text(ByteArrayOutputStream stream) {

@@ -1,0 +1,93 @@
+package brokerfromscratch.lab.main;
+
+import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.lab.Jdk;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.OperatingSystem;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.tasks.NextStep;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Says why a command line has failed, and chooses its exit code. If the failure looks like a guess, it adds a way on. */
+final class Errors {
+    private static final int WRONG_USE = 2;
+    private static final Pattern MISSING = Pattern.compile("^Missing required parameter: '([^']+)'$");
+    private static final Pattern NOT_A_NUMBER = Pattern.compile(
+        "^Invalid value for (?:positional parameter at index \\S+ \\(|option ')([^')]+).*: ('[^']*') is not an? (?:int|long)$");
+
+    private Errors() {}
+
+    static int wrongUse(ParameterException e, String[] arguments) {
+        if (e instanceof UnmatchedArgumentException unmatched) {
+            unknown(unmatched.getUnmatched().get(0), e.getCommandLine());
+        } else {
+            var words = e.getMessage().lines().findFirst().orElse("the arguments are not valid");
+            sayWithHelp(NOT_A_NUMBER.matcher(MISSING.matcher(words).replaceAll("$1 is missing"))
+                .replaceAll("$1 must be a whole number, but it was $2"), e.getCommandLine());
+        }
+        inviteNewcomer(e.getCommandLine());
+        return WRONG_USE;
+    }
+
+    private static void unknown(String word, CommandLine command) {
+        var problem = "'" + word + "' is not a known command or option";
+        var isFirstWord = command.getParent() == null;
+        var answer = Optional.of(word).filter(any -> isFirstWord)
+            .flatMap(any -> Lab.learnerIfReadable().flatMap(context -> new Guess(word, context).answer()));
+        var meant = Spelling.meant(word, namesIn(command)).filter(any -> answer.isEmpty());
+        sayWithHelp(problem + meant.map(name -> "; did you mean " + name).orElse(""), command);
+        answer.ifPresent(System.err::println);
+        if (isFirstWord && meant.isEmpty()) {
+            Lab.learnerIfReadable().flatMap(NextStep::ifKnown).ifPresent(next -> next.lines().forEach(System.err::println));
+        }
+    }
+
+    private static Collection<String> namesIn(CommandLine command) {
+        var options = command.getCommandSpec().options().stream().filter(option -> !option.hidden()).map(OptionSpec::longestName);
+        return Stream.concat(command.getHelp().subcommands().keySet().stream(), options).toList();
+    }
+
+    private static void sayWithHelp(String problem, CommandLine command) {
+        var name = command.getCommandSpec().qualifiedName().substring("lab".length());
+        System.err.println("lab: " + problem + ". For help: " + OperatingSystem.labCommand() + name + " --help");
+    }
+
+    static int failed(Throwable thrown, CommandLine command) {
+        var exitCode = failed(thrown);
+        var isRefusal = thrown instanceof LabException && !(thrown instanceof NotJudged);
+        if (isRefusal && !thrown.getMessage().contains("start --tasks")) {
+            inviteNewcomer(command);
+        }
+        return exitCode;
+    }
+
+    static int failed(Throwable thrown) {
+        var e = Jdk.explanationOf(thrown).map(Throwable.class::cast).orElse(thrown);
+        if (e instanceof LabException || e instanceof BrokerFailure) {
+            System.err.println("lab: " + e.getMessage());
+        } else if (e instanceof IOException) {
+            System.err.println("lab: disk or network error: " + e);
+        } else {
+            System.err.println("lab: this is a bug in the lab command");
+            e.printStackTrace();
+        }
+        return e instanceof WrongUse ? WRONG_USE : e instanceof NotJudged ? NotJudged.EXIT_CODE : 1;
+    }
+
+    /** Instructors and authors have no progress either, so only a learner's commands do this. */
+    private static void inviteNewcomer(CommandLine command) {
+        if (CommandGroups.isForLabs(command.getCommandName())) {
+            Lab.learnerIfReadable().filter(LearnerContext::isNewcomer).ifPresent(any -> System.err.println(NextStep.INVITATION));
+        }
+    }
+}
