@@ -42,7 +42,7 @@ class RoutesTest {
         var minutes = COURSE.ownBrokerLabs().stream().mapToInt(lab -> lab.file().taskMinutes()).sum();
 
         for (var file : List.of("../README.md", "index.adoc")) {
-            assertThat(page(file)).containsSubsequence("`./lab start --tasks`", "about " + Math.round(minutes / 60.0) + " hours",
+            assertThat(page(file)).containsSubsequence("./lab start --tasks", "about " + Math.round(minutes / 60.0) + " hours",
                 "`./lab --route short`", "six evenings");
         }
         assertThat(SHORT.labs()).hasSize(6);

@@ -129,7 +129,7 @@ class QuickTestsTest {
         var lines = tests.ofTasks(write(program.programAfter(33, 1)), List.of(task)).lines();
 
         assertThat(Files.readString(REPOSITORY.root().resolve("README.md")).replace("\r\n", "\n")).containsSubsequence(
-            "its " + OURS.tasks().size() + " rules", "```java\n" + stub + "\n```", "`" + wrong + "`",
+            "you write " + OURS.tasks().size() + " methods", "```java\n" + stub + "\n```", "`" + wrong + "`",
             "$ ./lab check 33 1 --rules\n" + String.join("\n", lines.subList(0, lines.size() - 1)) + "\n```");
     }
 

@@ -92,12 +92,20 @@ class CourseTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"README.md", "labs/README.md", "book/index.adoc", "book/parts/viii-opening.adoc"})
+    @ValueSource(strings = {"labs/README.md", "book/index.adoc", "book/parts/viii-opening.adoc"})
     @DisplayName("has one step after the demo, and the first pages name it in the words of the command")
     void afterTheDemo(String page) throws IOException {
         var plain = Files.readString(Path.of("../../..", page)).replaceAll("[`*]", "").replaceAll("\\s+", " ");
 
         assertThat(plain.replace("./", "")).containsIgnoringCase(Course.firstStep().replace("./", ""));
+    }
+
+    @Test
+    @DisplayName("begins with a command that stands in the README's first section, after the demo and the tests")
+    void inTheReadme() throws IOException {
+        var top = Files.readString(Path.of("../../../README.md")).replace("\r", "").split("\n## ")[0];
+
+        assertThat(top).containsSubsequence("\n./lab demo\nmvn verify\n", "\n./lab start --tasks\n", OwnBrokerLab.IDE_FOLDER);
     }
 
     private void yaml(String path) throws IOException {
