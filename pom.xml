@@ -794,7 +794,8 @@
     </profile>
     <!-- -Pgenerate: only the tests that compare a generated file, and each writes its file first. A module names its own
          in a profile of this name, one per execution, so that a missing one fails the build. The book comes last, because
-         its pages show the other files. -->
+         its pages show the other files. They are COMMANDS.md, SETTINGS.md, REQUESTS.md, protocol.adoc, pieces/given.txt, the
+         README's moving picture, and what a code host shows of the book. Files that are current don't change. -->
     <profile>
       <id>generate</id>
       <properties>
@@ -819,7 +820,8 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- -Pcoverage: the tests of all modules add to one file, which `jacoco:report` reads -->
+    <!-- -Pcoverage: the tests of all modules add to one file, which `jacoco:report` reads. It counts only brokers inside the
+         tests' own JVMs, and has no threshold. -->
     <profile>
       <id>coverage</id>
       <properties>

@@ -1,5 +1,6 @@
 # Runs the README's two commands on each system, and the long command on Linux. If they pass on Linux, it publishes the
 # book with the manuals and the Javadoc from main, and attaches the jars, the PDFs and the archive for classes to a tag.
+# The jars' version has no -SNAPSHOT: the tag vN gets mini-broker-N.jar, mini-broker-junit-N.jar and the offline archive.
 # No job runs unless the repository variable RUN_WORKFLOW is true, because readers push this file to their own repositories.
 # See "Releases" in CONTRIBUTING.md.
 name: build

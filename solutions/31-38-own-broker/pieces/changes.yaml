@@ -1,5 +1,9 @@
 # The pieces that each release has added or changed, by lab. In a project that was begun under an earlier release, the
-# comparison with the book leaves them out. CONTRIBUTING.md says what to list.
+# comparison with the book leaves them out, so that it doesn't blame readers who typed the old code.
+#
+# List each new, changed or moved piece under the coming release. A changed line belongs to the piece that first prints it.
+# A piece that is only renamed, or changes only in a comment, needs no entry. For a removed piece, list one that writes the
+# same method, if that method stays.
 
 9:
   31: [use-settings, create-one, validate]
