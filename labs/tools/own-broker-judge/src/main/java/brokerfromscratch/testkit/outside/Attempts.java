@@ -7,6 +7,11 @@ import org.opentest4j.TestAbortedException;
 /**
  * Repeats a check that a slow computer may have disturbed. Only an attempt that passes makes the check green.
  *
+ * <p>There are two disturbances. In labs 31 to 35, a broker is right to remove a late client from its group, so a failure is
+ * excused if the check's process stood still, or if one of its members was silent for over half its timeout. From lab 37 until
+ * step 38.2, a right broker can't survive every election, so a failure is excused if DescribeQuorum has shown an election that
+ * the check didn't cause.
+ *
  * @param isExcused says after a failure whether the disturbance has happened and may have caused it
  * @param isBusy    says whether other programs keep the computer busy
  */
