@@ -19,7 +19,8 @@ import org.asciidoctor.extension.BlockMacroProcessor;
 
 /**
  * The macro {@code challenge::NAME,NAME[]}, or {@code challenge::all[]}: plays the solutions of these challenges, and puts them
- * into the page. On paper, a challenge is its goal and the stills of its solution.
+ * into the page. On paper, a challenge is its goal and the stills of its solution. Only the first chapter that poses it
+ * has the stills.
  */
 final class ChallengeBlocks extends BlockMacroProcessor {
     /** What a page needs for its challenges, from the book's theme. */

@@ -9,6 +9,10 @@ import java.util.List;
 /**
  * Writes each page into {@code target/drafts} as soon as it is converted, so that {@code lab book} can show it during the build.
  * A draft looks like the finished page, but its links are unchecked, because the other pages' anchors aren't known yet.
+ *
+ * <p>The build begins with the page that the reader asked for. If they follow a link to a page that isn't ready, the browser says
+ * so, and that page is converted next. The pages of source files and the search come last. {@code --no-serve} and Maven write no
+ * drafts, and return when the site is complete. After an interrupted or failed build, the next command builds again.
  */
 final class Drafts {
     /** The list of hits is empty only until the search has loaded its index, which is built last. */

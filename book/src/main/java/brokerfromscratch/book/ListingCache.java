@@ -13,6 +13,9 @@ import java.util.function.UnaryOperator;
  * Keeps coloured listings between builds, because colouring is slow and few listings change. Each one is a file named after a
  * hash of its source. A listing that causes a problem isn't kept, so the next build reports the problem again.
  *
+ * <p>The hash doesn't cover our own code. So after you change how {@link PageRenderer} converts a piece, a manual or a linked
+ * file, delete {@code target/listing-cache} with {@code mvn -pl book,slides clean}.
+ *
  * @param version the highlighter's version, which is part of the hash
  */
 record ListingCache(Path folder, String version, Problems problems) {

@@ -20,7 +20,7 @@ import org.asciidoctor.log.Severity;
 
 /**
  * Converts pages with Asciidoctor. It takes two seconds to start, and then less than a tenth of a second for each page. All
- * warnings are reported as problems.
+ * warnings are reported as problems. After you change how code is converted, clear the {@link ListingCache}.
  */
 final class PageRenderer implements AutoCloseable {
     /** This reference prevents the garbage collector from removing the logger with its settings. */

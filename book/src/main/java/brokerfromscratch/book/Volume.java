@@ -5,7 +5,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The pages that go into one file. The EPUB has all, and on paper the small broker is a book of its own. */
+/**
+ * The pages that go into one file. The EPUB has all, and on paper the small broker is a book of its own.
+ *
+ * <p>That thin volume includes the guided ways. It has its own preface, only the glossary terms that it uses, and no index.
+ * Chapters 12, 23, 19 and 26 are in both volumes, and so is {@code production-cluster.adoc}, which follows chapter 26 on every
+ * route. The EPUB has them in volume 1. Where the volumes continue differently, the site shows a next page for each.
+ *
+ * <p>A link into the other volume becomes its text, followed by a place such as "(vol. 2, chapter 20)", or only by a small
+ * "vol. 2" if the text already names that place. The finished small broker and the references for instructors and tools are in
+ * neither volume, so a link to one of them gets the page's title. A link to a file gets its name and folder.
+ */
 enum Volume {
     ALL("broker-from-scratch", "Build a broker that Kafka's own clients can use", ""),
     THIN("small-broker", "Volume 1. Build a broker", "vol.{nbsp}2"),

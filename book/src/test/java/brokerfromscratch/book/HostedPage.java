@@ -7,7 +7,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds what a code host can't show in a page, and gives each such block its {@linkplain StandIns stand-in}. */
+/**
+ * Finds what a code host can't show in a page, and gives each such block its {@linkplain StandIns stand-in}.
+ *
+ * <pre>
+ *   an include in a listing, piece::, answer::, program::    the code
+ *   a plantuml block                                         its picture, from book/pictures/generated
+ *   recording::                                              one still, and the command that plays it
+ *   challenge::                                              its goal, its folded solution, and that command
+ *   a guided way, a timetable, a generated list              a sentence that leads to the site
+ *   an include of another page                               a link to that page
+ * </pre>
+ *
+ * The same run labels the boxes, links the next page, and writes each picture's style into its file. A diagram is stale only
+ * when its source has changed, so an author's fonts don't matter. A page without stand-ins builds all the same.
+ */
 record HostedPage(Sources sources, HostedListings listings, HostedMacros macros, HostedPictures pictures) {
     /** Every fenced block matches, so that an example of a macro inside one is left alone. */
     private static final Pattern BLOCK = Pattern.compile("(?ms)^(?:" + String.join("|",

@@ -19,6 +19,9 @@
  *   Controls     the buttons and menus
  * </pre>
  *
+ * <p>A new board implements {@code Challenge}, {@code Board} and {@code BoardScene}, and is listed in {@code Challenges}. The
+ * page's JavaScript knows nothing about a particular board.
+ *
  * <p>Only the brokers decide what happens; this package watches and describes it. Begin at {@link
  * brokerfromscratch.playground.Playground}. The code is also compiled to JavaScript, so it uses no reflection, threads or files,
  * and nothing depends on the order of a hash map.
