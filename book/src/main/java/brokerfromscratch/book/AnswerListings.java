@@ -2,7 +2,6 @@ package brokerfromscratch.book;
 
 import brokerfromscratch.lab.pieces.Piece;
 import com.github.difflib.DiffUtils;
-import com.github.difflib.patch.DeltaType;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,16 +12,30 @@ record AnswerListings(Piece task, CodeLines java) {
             .formatted(task.file(), CodeLines.listing(CodeLines.joined(java.coloured(method(task.task().body())))));
     }
 
-    /** Shows a wrong answer as a change to ours. The next key says what is wrong with it. */
+    /**
+     * Shows a wrong answer, from its first to its last wrong line, and below that the right lines. It's no ordinary diff, because
+     * that would make the wrong code look like the improvement.
+     */
     String wrong(WrongAnswer answer) {
-        var html = new StringBuilder();
-        for (var delta : DiffUtils.diff(code(task.task().body()), code(answer.bodyOf(task.task())), true).getDeltas()) {
-            var before = CodeLines.joined(CodeLines.plain(delta.getSource().getLines()));
-            var after = CodeLines.joined(CodeLines.plain(delta.getTarget().getLines()));
-            html.append(delta.getType() == DeltaType.EQUAL ? before : "<del>" + before + "</del><ins>" + after + "</ins>");
-        }
-        return "<figure class=\"listingblock piece\">\n%s<figcaption class=\"fragment\">%s</figcaption>\n</figure>"
-            .formatted(CodeLines.listing(html.toString()), Html.escaped(answer.text("seen").replace("`", "")));
+        var right = code(task.task().body());
+        var wrong = code(answer.bodyOf(task.task()));
+        var changes = DiffUtils.diff(right, wrong).getDeltas();
+        var start = changes.get(0).getSource().getPosition();
+        var last = changes.get(changes.size() - 1).getSource();
+        var after = right.subList(last.getPosition() + last.size(), right.size());
+        var html = lines(right.subList(0, start))
+            + marked("wrong", wrong.subList(start, wrong.size() - after.size()))
+            + marked("right", right.subList(start, right.size() - after.size())) + lines(after);
+        return "<figure class=\"listingblock piece compared\">\n%s</figure>".formatted(CodeLines.listing(html));
+    }
+
+    /** The style sheet prints the verdict in the margin. */
+    private static String marked(String verdict, List<String> code) {
+        return "<span class=\"%s\">%s</span>".formatted(verdict, lines(code.isEmpty() ? List.of("    (nothing here)") : code));
+    }
+
+    private static String lines(List<String> code) {
+        return CodeLines.joined(CodeLines.plain(code));
     }
 
     /** Leaves out the comments, which would answer the question to the room. */

@@ -103,9 +103,26 @@ class TaskSlidesTest {
 
             assertThat(deck.slides()).map(Slide::id)
                 .containsSequence("failure-" + name, "task-" + name, "answer-" + name, "wrong-" + name);
-            assertThat(deck.text()).containsPattern("#wrong-" + name + "]\n== .*\\?\n\nanswer::" + name + "\\[.*mistake=");
+            assertThat(deck.text()).as("the wrong answer to %s: a question, the code, and a [.harm.fragment] paragraph", name)
+                .containsPattern("#wrong-" + name + "]\n== .*\\?\n\nanswer::" + name + "\\[.*mistake=.*\n\n"
+                    + "\\[.harm.fragment]\n.");
             assertThat(Solutions.lesson(deck.text())).contains("task::" + name).doesNotContain("answer::");
         }
+    }
+
+    @Test
+    @DisplayName("has a wrong answer whose lines are marked as wrong, above the right ones")
+    void verdicts() throws IOException {
+        assertThat(compared("38-own-failures", "longer-is-newer")).containsSubsequence("var lastTerm",
+            "class=\"wrong\"", "if (lastTerm &gt; otherEnd", "class=\"right\"", "if (lastTerm != otherEnd", "return size()");
+        assertThat(compared("35-own-groups", "flags-not-cleared"))
+            .containsSubsequence("class=\"wrong\"", "(nothing here)", "class=\"right\"", "hasRejoined = false");
+    }
+
+    private static String compared(String lab, String mistake) throws IOException {
+        var answer = WrongAnswer.allOf(ROOT, lab).stream().filter(each -> each.name().equals(mistake)).findFirst().orElseThrow();
+        var task = TASKS.stream().filter(each -> each.name().equals(answer.text("task"))).findFirst().orElseThrow();
+        return new AnswerListings(task, new CodeLines(code -> code)).wrong(answer);
     }
 
     @Test
