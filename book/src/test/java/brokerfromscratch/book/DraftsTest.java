@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,9 +28,12 @@ class DraftsTest {
 
     @Test
     @DisplayName("is what lab book gets from Maven, because the pom passes its option on to the generator")
-    void optionIsPassedOn() {
-        assertThat(ROOT.resolve("book/pom.xml")).content(StandardCharsets.UTF_8)
-            .contains("<argument>-Dbook.drafts=${book.drafts}</argument>");
+    void optionIsPassedOn() throws Exception {
+        var pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(ROOT.resolve("book/pom.xml").toFile());
+        var arguments = XPathFactory.newInstance().newXPath()
+            .evaluate("/project/build/plugins/plugin/executions/execution[id='site']/configuration/arguments", pom);
+
+        assertThat(arguments.split("\\s+")).containsSubsequence("-Dbook.drafts=${book.drafts}", Site.class.getName());
     }
 
     /** Runs the real generator until its first report, in a folder of links to the repository. */
