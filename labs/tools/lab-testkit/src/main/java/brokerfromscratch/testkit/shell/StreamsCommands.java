@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -34,6 +35,8 @@ public final class StreamsCommands {
         StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L,
         "windowstore.changelog.additional.retention.ms", Duration.ofDays(36_500).toMillis(),        // for made-up timestamps
         "session.timeout.ms", 10_000);                  // an instance that is closed stays in its group for this time
+    /** The application that each topology with internal topics has run as. It outlasts the cluster, as the topology does. */
+    private static final Map<Topology, String> APPLICATION_IDS = new WeakHashMap<>();
 
     private StreamsCommands() {}
 
@@ -46,7 +49,10 @@ public final class StreamsCommands {
         });
     }
 
-    /** Runs a topology, and waits until it has processed its input. Without an {@code application.id}, it gets a new one. */
+    /**
+     * Runs a topology, and waits until it has processed its input. Without an {@code application.id}, it gets a new one. A
+     * topology with a store or a repartition topic can run again only under its first id.
+     */
     public static KafkaStreams streams(Topology topology, String... settings) {
         return Command.call(Needs.STREAMS, () -> start(topology, settings));
     }
@@ -68,16 +74,32 @@ public final class StreamsCommands {
         if (background.instances.stream().anyMatch(other -> other.applicationId().equals(all.get("application.id")))) {
             Needs.STREAMS_WITH_SECOND_INSTANCE.check();
         }
+        var config = new StreamsConfig(all);
+        if (topics.needsInternalTopics()) {
+            requireFirstId(topology, config.getString(StreamsConfig.APPLICATION_ID_CONFIG));
+        }
         Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings"
             + (OwnBroker.isInUse() ? "" : "; see help(\"defaults\")"));
         topics.createMissing();
         topics.explainUnnamed();
-        var instance = background.own(new StreamsInstance(topology, new StreamsConfig(all), background.events),
-            StreamsInstance::close);
+        var instance = background.own(new StreamsInstance(topology, config, background.events), StreamsInstance::close);
         instance.streams().start();
         background.instances.add(instance);
         background.report();
         return instance.streams();
+    }
+
+    /**
+     * Kafka Streams writes the names of the internal topics into the topology, and a builder always returns the same topology.
+     * Under another id, it would restore the first application's changelogs, and write to them.
+     */
+    private static void requireFirstId(Topology topology, String id) {
+        var first = APPLICATION_IDS.computeIfAbsent(topology, any -> id);
+        if (!first.equals(id)) {
+            throw new Refusal("this topology has run as %s, so %s would share its internal topics.".formatted(first, id),
+                "To begin without state, build it again with a new StreamsBuilder.",
+                "To restart it, or for a second instance, pass \"application.id=%s\".".formatted(first));
+        }
     }
 
     /** Prints the contents of each store of an instance that {@code streams(...)} has returned. */

@@ -53,6 +53,7 @@ final class StreamsInstance {
         }
         streams.setUncaughtExceptionHandler(thrown -> {
             events.add(applicationId + " ends with " + Warnings.inWords(thrown));
+            Warnings.markReported(thrown);
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;           // Kafka's default
         });
     }

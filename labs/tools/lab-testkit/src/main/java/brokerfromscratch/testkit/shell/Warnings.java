@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /**
  * Keeps log lines out of the line that is being typed, until {@code warnings()} prints them. A broker's errors pass, because they
  * may come from the learner's code. So does what a broker repairs in its files, and what its classes log when you call them.
+ * If a Streams program ends with an exception that no command will report, that is printed immediately, too.
  *
  * <p>slf4j-simple has no appenders. It prints a line to {@code System.err}, then a stack trace, and then flushes.
  */
@@ -20,6 +21,10 @@ public final class Warnings extends PrintStream {
     private static final Pattern LOGGED = Pattern.compile("(?s)\\[.*?] (WARN|ERROR) (\\S+) - (.*)");
     private static final Pattern ABOUT_FILES = Pattern.compile("minibroker\\.(log|segment)\\..*");
     private static final Pattern COUNTER = Pattern.compile("correlation id \\d+|\\d+ attempts");
+    /** What KafkaStreams logs before it shuts down. By default, its client id is the application's id and a UUID. */
+    private static final Pattern STREAMS_ENDS = Pattern.compile(
+        "KafkaStreams: stream-client \\[(.*?)(?:-[0-9a-f-]{36})?] Encountered the following exception during processing");
+    private static final ThreadLocal<Throwable> REPORTED = new ThreadLocal<>();
     private static final int MOST_KEPT = 20;
     private static final Map<String, String> KEPT = new LinkedHashMap<>();          // by their text without counters
 
@@ -60,8 +65,17 @@ public final class Warnings extends PrintStream {
         if (held.get() == null) {
             super.println(line);
         } else if (line instanceof Throwable thrown) {
+            var program = STREAMS_ENDS.matcher(held.get());
+            if (program.lookingAt() && thrown != REPORTED.get()) {
+                Screen.say("%s ends with %s%nwarnings() may say more", program.group(1), inWords(thrown));
+            }
             held.set(held.get() + " " + inWords(thrown));
         }
+    }
+
+    /** Notes that a command will report this exception of a Streams program, which the calling thread is about to log. */
+    static void markReported(Throwable thrown) {
+        REPORTED.set(thrown);
     }
 
     @Override

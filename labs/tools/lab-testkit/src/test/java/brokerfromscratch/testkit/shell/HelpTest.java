@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -39,7 +40,8 @@ class HelpTest {
     void oneScreen() {
         assertThat(Help.parts()).allSatisfy(part ->
             assertThat(part.strip().lines()).hasSizeLessThanOrEqualTo(21).allMatch(line -> line.length() < 80));
-        assertThat(Help.subjects().keySet()).allMatch(subject -> Help.parts().get(0).contains("\n" + subject + " "));
+        assertThat(Help.subjects().keySet()).allSatisfy(subject ->
+            assertThat(Help.parts().get(0)).containsAnyOf("\n" + subject + " ", "  help(\"" + subject + "\")"));
     }
 
     @Test
@@ -61,6 +63,13 @@ class HelpTest {
         assertThat(about("quorum")).contains("quorum()");
         assertThat(about("raft")).contains("quorum()");
         assertThat(about("zookeeper")).contains("./lab run --brokers 3 --coordination zookeeper");
+    }
+
+    @Test
+    @DisplayName("finds the example with a table and a join under those words")
+    void joins() {
+        assertThat(List.of("table", "tables", "KTable", "join", "joins", "leftJoin"))
+            .allSatisfy(word -> assertThat(about(word)).contains("b.table(", "celsius.join("));
     }
 
     private static String about(String word) {

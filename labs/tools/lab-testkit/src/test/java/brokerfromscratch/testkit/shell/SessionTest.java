@@ -87,6 +87,24 @@ class SessionTest {
             .contains("deliveryCount = 2", "only Apache Kafka has __share_group_state", "1 to 2 ACKNOWLEDGED");
     }
 
+    @Test
+    @DisplayName("a Streams program that dies says why, once, whether or not streams(...) has started it")
+    void streamsProgramDies() {
+        type("cluster(1, \"group.initial.rebalance.delay.ms=0\", \"offsets.topic.num.partitions=1\")");
+        type("var b = new StreamsBuilder();");
+        type("b.stream(\"in\").foreach((key, value) -> { throw new ArithmeticException(\"too warm\"); });");
+        type("var settings = Map.of(\"application.id\", \"by-hand\", \"bootstrap.servers\", cluster().bootstrapServers());");
+        type("var byHand = new KafkaStreams(b.build(), new StreamsConfig(settings));");
+        SAID.reset();
+
+        type("byHand.start()");
+        Patience.await("the reason").until(() -> text().contains("by-hand ends with MissingSourceTopicException"));
+        type("streams(b)");
+        type("produce(\"in\", \"-2\")");
+
+        assertThat(text()).containsOnlyOnce("app-1 ends with").containsOnlyOnce("ArithmeticException: too warm");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"replicas(\"wide\")", "metrics(\"kafka\")"})
     @DisplayName("a table that JShell would cut is printed with all its rows, but only if it is the result")

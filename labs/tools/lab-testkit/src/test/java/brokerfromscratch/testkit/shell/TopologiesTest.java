@@ -7,6 +7,7 @@ import static brokerfromscratch.testkit.shell.ShellCommands.topic;
 import static brokerfromscratch.testkit.shell.StreamsCommands.stores;
 import static brokerfromscratch.testkit.shell.StreamsCommands.streams;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -103,6 +104,23 @@ class TopologiesTest {
 
         assertThat(records("unexplained")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
         assertThat(records("counts")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
+    }
+
+    @Test
+    @DisplayName("with state only under its first application.id, because it would keep that application's changelog")
+    void anotherId() throws Exception {
+        builder.stream("in").groupByKey().count(Materialized.as("n"));
+        streams(builder);
+        produce("in", "to", "1");
+
+        assertThatThrownBy(() -> streams(builder, "application.id=v2"))
+            .hasMessageContainingAll("has run as app-1", "new StreamsBuilder", "\"application.id=app-1\"");
+        assertThatThrownBy(() -> streams(builder.build())).hasMessageContaining("has run as app-1");
+
+        var again = new StreamsBuilder();
+        again.stream("in").groupByKey().count(Materialized.as("n"));
+        stores(streams(again, "application.id=v2"));
+        assertThat(text()).contains("to = 1").doesNotContain("to = 2");
     }
 
     private String text() {
