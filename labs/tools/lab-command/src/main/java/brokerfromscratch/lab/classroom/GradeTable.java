@@ -111,6 +111,8 @@ record GradeTable(Term term, Feedback feedback) {
         var labs = term.labs();
         return """
             <h2>Totals</h2>
+            <p>Each point counts the same, so a lab with many checks outweighs one with a few tasks.
+            The heading of each lab shows its share of all core points, rounded down.</p>
             <div class="wide"><table>
             <thead><tr><th>name</th><th>core<small>of %d</small></th><th>optional<small>of %d</small></th>
               <th>total<small>of %d</small></th>%s<th>notes</th></tr></thead>
@@ -118,8 +120,8 @@ record GradeTable(Term term, Feedback feedback) {
             %s</tbody>
             </table></div>
             """.formatted(term.maxPoints(Grade::core), term.maxPoints(Grade::optional), term.maxPoints(Grade::total),
-            each(labs, lab -> "<th>" + html(lab) + "<small>%s</small></th>"
-                .formatted(term.tasksCountedIn(lab).isEmpty() ? "core" : "tasks")),
+            each(labs, lab -> "<th>" + html(lab) + "<small>%s</small><small>share: %d %%</small></th>"
+                .formatted(term.tasksCountedIn(lab).isEmpty() ? "core" : "tasks", term.sharePercent(lab))),
             each(term.everybody(), person -> totalsOf(person, labs)))
             + (countsTasks() ? "<p>" + SameAsOurs.CAUTION + "</p>\n" : "");
     }

@@ -185,6 +185,13 @@ final class Term {
             - repeated(grades, task -> true);
     }
 
+    /** Returns a lab's share of all core points, in percent. A task that two labs count belongs to the earlier one. */
+    int sharePercent(String lab) {
+        var upTo = maxPoints(grade -> grade.core().filter(any -> grade.lab().compareTo(lab) <= 0));
+        var before = maxPoints(grade -> grade.core().filter(any -> grade.lab().compareTo(lab) < 0));
+        return new Grade.Score("", upTo - before, maxPoints(Grade::core)).percent();
+    }
+
     SameAsOurs sameAsOurs(String person) {
         return new SameAsOurs(countedOf(person).stream().flatMap(grade -> grade.counted().stream()).toList());
     }

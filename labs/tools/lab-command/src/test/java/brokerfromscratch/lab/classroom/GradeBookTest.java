@@ -133,6 +133,17 @@ class GradeBookTest {
         assertThat(out.resolve("feedback/feedback-A.html")).content(UTF_8).contains("6 of 6</b> core points (100 %), and 1 of 4");
     }
 
+    @Test
+    @DisplayName("shows each lab's share of the core points, to which stretch steps add nothing")
+    void shares() throws IOException {
+        var scores = Map.of(1, new Grade.Score("", 3, 10), 2, new Grade.Score("", 0, 40));
+        run(grade("02-a", "A", 5), new Grade(grade("07-b", "A", 0).origin(), "07-b", Grade.State.INCOMPLETE, scores, List.of(2),
+            List.of(), List.of(), Grade.Copies.NONE));
+
+        assertThat(out.resolve("grades.html")).content(UTF_8).contains("02-a<small>core</small><small>share: 33 %",
+            "07-b<small>core</small><small>share: 66 %");
+    }
+
     private GradeBook book() throws IOException {
         return new GradeBook(out, lab -> List.of(2));
     }
