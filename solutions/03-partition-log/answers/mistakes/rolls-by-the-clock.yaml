@@ -3,7 +3,7 @@ step: 3
 file: RollRule.java
 replace: "batches.maxTimestamp() - firstMs > maxAgeMs()"
 with: "nowMs - firstMs > maxAgeMs()"
-caughtBy: RollRuleCheck.age
+caughtBy: RollRuleCheck.size
 message: "Compare the timestamps of the records"
 breaks: "Closed in time. A segment is closed before it is full or too old. Its age comes from its records, not from the clock. An empty segment stays open."
 evidence: |

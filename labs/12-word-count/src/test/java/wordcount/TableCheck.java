@@ -40,6 +40,7 @@ class TableCheck {
         private int polls;
         private long end;
         private long position;
+        private long returned;                                  // records
 
         Changelog() {
             super("earliest");
@@ -101,12 +102,18 @@ class TableCheck {
             }
             var records = super.poll(timeout);
             position = position(CHANGELOG);
+            returned += records.count();
             return records;
         }
 
         private String whyItEnds() {
-            return position > end ? "The position can be greater than `end`, because other programs can add records."
-                : "The position is at `end`. Some offsets have no record: it was compacted, or a transaction ends there.";
+            if (position > end) {
+                return "The position can be greater than `end`, because other programs can add records.";
+            }
+            return returned < end
+                ? "The position is at `end`. Some offsets have no record: it was compacted, or a transaction ends there."
+                : "`end` is the offset after the last record. So when the position is at `end`, you have read everything, "
+                    + "and no poll moves it further.";
         }
     }
 

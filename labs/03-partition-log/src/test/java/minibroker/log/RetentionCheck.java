@@ -50,8 +50,12 @@ class RetentionCheck {
     void time() throws IOException {
         var segments = log(1, 2, 3, 4.5, 6, 5, 8, 9);
         var onDay = "how many segments expire on day %d. Their newest records are from days 2, 4.5, 6 and 9; "
-            + "retention.ms is 7 days";
-        expect(onDay.formatted(10), expired(segments, A_WEEK, 10))
+            + "retention.ms is 7 days, retention.bytes is -1, and all records are committed";
+        var onDay10 = expired(segments, A_WEEK, 10);
+        var largeLog = settings("retention.ms", 7 * DAY, "retention.bytes", 1_000_000);
+        var takesMinusOneForASize = onDay10 > 1 && expired(segments, largeLog, 10) == 1;
+        expect(onDay.formatted(10), onDay10).mustIf(takesMinusOneForASize, "size")
+            .ifSo(takesMinusOneForASize, "retention.bytes=-1 is compared with the size, but it means that there is no limit.")
             .toBe(1, "The newest record of the first segment is 8 days old.");
         expect(onDay.formatted(11), expired(segments, A_WEEK, 11)).toBe(1, "The second segment has a record from day 4.5, "
             + "which is not 7 days old yet. So all of this segment stays, including its older record.");
@@ -59,8 +63,13 @@ class RetentionCheck {
         expect(onDay.formatted(13), onDay13)
             .ifSo(onDay13 == 3 && expired(segments, settings("retention.ms", 7 * DAY + 1), 13) == 2, "`>=` stands where `>` belongs.")
             .toBe(2, "The newest record of the third segment is exactly 7 days old, and not older.");
-        expect(onDay.formatted(17), expired(segments, A_WEEK, 17)).toBe(4,
-            "All are too old, even the active one. Our code begins a new segment before it deletes this one.");
+        var onDay17 = expired(segments, A_WEEK, 17);
+        var keepsWhatEndsAtWatermark = onDay17 == 3 && expired(segments, A_WEEK, 17, segments.get(1).nextOffset()) == 1;
+        expect(onDay.formatted(17), onDay17).mustIf(keepsWhatEndsAtWatermark, "committed")
+            .ifSo(keepsWhatEndsAtWatermark, "a segment stays if its nextOffset() equals the high watermark. "
+                + "Both are exclusive, so all its records are committed.")
+            .toBe(4, "All are too old, even the active one, which ends at the high watermark. "
+                + "Our code begins a new segment before it deletes this one.");
     }
 
     @Test

@@ -57,7 +57,13 @@ class RollRuleCheck {
     void size() throws IOException {
         var both = FIRST.limit() + NEXT.limit();
         given(settings(), FIRST);
-        expect("isDue for a small, new segment", isDue(NEXT, 0)).toBe(false, "No limit is near.");
+        var isDue = isDue(NEXT, 0);
+        var today = env.clock().wallMs();
+        var asksTheClock = isDue && !isDueAfter(today, today + 2);
+        expect("isDue for a small, new segment", isDue).mustIf(asksTheClock, "age")
+            .ifSo(asksTheClock, "the broker's clock decides the segment's age. Compare the timestamps of the records.")
+            .toBe(false, "No limit is near. The segment has one batch, and the next batch is 2 ms newer. Both have timestamps "
+                + "from 1970, long before nowMs. segment.ms is 7 days.");
         given(settings("internal.segment.bytes", both), FIRST);
         expect("isDue if the segment has exactly segment.bytes after the append", isDue(NEXT, 0)).toBe(false,
             "It may be as large as that.");
