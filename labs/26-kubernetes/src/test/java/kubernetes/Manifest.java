@@ -131,10 +131,8 @@ final class Manifest {
                 throw new UnreadableFile(("%s:%d: there is a no-break space, as in text from a web page. "
                     + "Type a normal space instead.").formatted(FILE, text.substring(0, space).lines().count()));
             }
-            var problem = e.getProblem().contains("TAB") ? "there is a tab. YAML allows only spaces before a key."
-                : e.getProblem().contains("'@'") ? "in YAML, no word may begin with @. Write it in quotes: \"@probe\""
-                : "this is not YAML: " + e.getProblem() + ". Is the indentation right?";
-            throw new UnreadableFile("%s:%d: %s".formatted(FILE, e.getProblemMark().getLine() + 1, problem));
+            var mistake = YamlMistake.in(text, e);
+            throw new UnreadableFile("%s:%d: %s".formatted(FILE, mistake.line(), mistake.words()));
         }
     }
 
