@@ -1,14 +1,12 @@
 package brokerfromscratch.incidents.scene;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.explore.IncidentFolder;
 import brokerfromscratch.monitoring.Alerts;
 import brokerfromscratch.monitoring.Past;
 import brokerfromscratch.monitoring.Recorder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,8 +64,7 @@ final class Monitoring implements AutoCloseable {
 
     private void measure() throws IOException {
         recorder.look();
-        var file = new IncidentFolder(scene.folder()).pastFile();
-        Files.move(Files.write(file.resolveSibling(".past.new"), json.writeValueAsBytes(past())), file, ATOMIC_MOVE);
+        RecordFile.replace(new IncidentFolder(scene.folder()).pastFile(), json.writeValueAsBytes(past()));
     }
 
     private void markServices() throws IOException {

@@ -1,13 +1,13 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,13 +22,12 @@ public final class ResultsFile {
 
     /** Deletes the results of an earlier run, so that nobody takes them for those of this one. */
     public static void delete(Path folder) {
-        var file = folder.resolve(NAME);
         try {
-            Files.deleteIfExists(file);
+            RecordFile.delete(folder.resolve(NAME));
+        } catch (LabException refusal) {
+            throw new NotJudged(refusal.getMessage(), refusal);
         } catch (IOException e) {
-            if (Files.exists(file)) {
-                throw new NotJudged("the results of an earlier run cannot be deleted: " + e, e);
-            }
+            throw new NotJudged("the results of an earlier run cannot be deleted: " + e, e);
         }
     }
 
@@ -38,10 +37,10 @@ public final class ResultsFile {
             return;
         }
         try {
-            Files.createDirectories(folder);
-            var fresh = folder.resolve("results." + ProcessHandle.current().pid() + ".new");
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build().writeValue(fresh.toFile(), content(report));
-            Files.move(fresh, folder.resolve(NAME), StandardCopyOption.REPLACE_EXISTING);
+            var json = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+            RecordFile.replace(folder.resolve(NAME), json.writeValueAsBytes(content(report)));
+        } catch (LabException refusal) {
+            throw new NotJudged(refusal.getMessage(), refusal);
         } catch (IOException e) {
             throw new NotJudged("the results cannot be written to " + folder + ": " + e, e);
         }

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.RecordFile;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +116,7 @@ final class GradeBook {
             var grades = all.stream().filter(grade -> grade.lab().equals(lab)).toList();
             var file = folder.resolve((lab.isEmpty() ? WITHOUT_LAB : lab) + ".json");
             if (grades.isEmpty()) {
-                Files.deleteIfExists(file);
+                RecordFile.delete(file);
             } else {
                 var byTasks = countingTasks.contains(lab);
                 var page = new Page(SCHEMA, grades, byTasks, byTasks ? marks.previous(lab) : null);

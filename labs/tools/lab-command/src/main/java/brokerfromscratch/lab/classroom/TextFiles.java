@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.EditorText;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.text.Normalizer;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,13 +47,7 @@ final class TextFiles {
 
     /** Replaces a file in one step, so that an interrupted run leaves the old content or the new one. */
     static void write(Path file, byte[] bytes) throws IOException {
-        var folder = file.toAbsolutePath().getParent();
-        var fresh = (Files.isDirectory(folder) ? folder : Files.createDirectories(folder)).resolve("." + UUID.randomUUID());
-        try {
-            Files.move(Files.write(fresh, bytes), file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(fresh);
-        }
+        RecordFile.replace(file, bytes);
     }
 
     static String hash(String text) {

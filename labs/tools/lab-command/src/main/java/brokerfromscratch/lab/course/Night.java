@@ -1,13 +1,11 @@
 package brokerfromscratch.lab.course;
 
-import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -86,11 +84,10 @@ public record Night(long seed, int starts, List<Repair> repairs) {
     /** Replaces the file in one step, because Ctrl-C is the normal way to interrupt a night. */
     public void save(Repository repository) throws IOException {
         var open = repository.learner().resolve(OPEN_FILE);
-        var fresh = open.resolveSibling("night.new");
-        Folders.write(fresh, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
-        Files.move(fresh, isComplete() ? open.resolveSibling(PASSED_FILE) : open, StandardCopyOption.ATOMIC_MOVE);
+        RecordFile.replace(isComplete() ? open.resolveSibling(PASSED_FILE) : open,
+            JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
         if (isComplete()) {
-            Files.deleteIfExists(open);
+            RecordFile.delete(open);
         }
     }
 }

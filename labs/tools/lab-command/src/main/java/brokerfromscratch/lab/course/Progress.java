@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
@@ -22,7 +23,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -327,10 +327,7 @@ public final class Progress {
 
     private void write(Saved place) {
         try {
-            Files.createDirectories(file.getParent());
-            var fresh = file.resolveSibling("progress." + ProcessHandle.current().pid() + ".new");
-            MAPPER.writeValue(fresh.toFile(), place);
-            Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            RecordFile.replace(file, MAPPER.writeValueAsBytes(place));
         } catch (IOException e) {
             throw new LabException("your progress cannot be written to %s: %s".formatted(file, e), e);
         }
@@ -366,7 +363,7 @@ public final class Progress {
         }
         var aside = file.resolveSibling("progress-unreadable-" + System.currentTimeMillis() + ".json");
         try {
-            Files.move(file, aside);
+            RecordFile.retry(file, () -> Files.move(file, aside));
         } catch (IOException moving) {
             throw new LabException("your progress file %s cannot be read or moved aside: %s".formatted(file, moving), moving);
         }

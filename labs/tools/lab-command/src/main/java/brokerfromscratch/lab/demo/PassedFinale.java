@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.demo;
 
-import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -32,7 +32,7 @@ public record PassedFinale(String date, SortedMap<String, String> sources, List<
     }
 
     void write(Repository repository) throws IOException {
-        Folders.write(file(repository), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+        RecordFile.replace(file(repository), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     }
 
     private static Path file(Repository repository) {

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -42,12 +43,12 @@ public record IncidentFolder(Path path) {
 
     /** Tells other processes that the incident is ready. */
     public void announce(String bootstrapServers) throws IOException {
-        Files.move(Files.writeString(path.resolve(".new"), bootstrapServers), addressFile());
+        RecordFile.replace(addressFile(), bootstrapServers);
     }
 
     /** Tells them that it takes no more commands. */
     public void withdraw() throws IOException {
-        Files.deleteIfExists(addressFile());
+        RecordFile.delete(addressFile());
     }
 
     /** The folder through which commands reach the incident. It is beside the incident's, so it outlasts each one of a night. */

@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.project;
 
 import brokerfromscratch.lab.EditorText;
-import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.marks.SourceLimits;
 import brokerfromscratch.lab.pieces.JavaFile;
 import brokerfromscratch.lab.pieces.Piece;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -62,9 +61,7 @@ public record ProjectRecord(int release, Pace pace, Stop step, Map<String, Given
     public void writeTo(Path sources) throws IOException {
         var text = RecordText.of(this);
         if (!textIn(sources).equals(Optional.of(text))) {
-            var fresh = sources.resolve(PATH).resolveSibling(".position." + ProcessHandle.current().pid());
-            Folders.write(fresh, text);
-            Files.move(fresh, sources.resolve(PATH), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            RecordFile.replace(sources.resolve(PATH), text);
         }
     }
 

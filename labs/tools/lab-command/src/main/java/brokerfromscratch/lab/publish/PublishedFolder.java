@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
@@ -93,6 +94,9 @@ final class PublishedFolder {
     /** Makes these files the only ones in their places. Returns the folder in which it has saved older sources, if any. */
     Optional<Path> replace(Collection<String> places, Map<String, byte[]> files, Path aside) throws IOException {
         requireUnchanged(places, files);
+        if (Files.exists(root.resolve(LIST))) {
+            writeList(labs);                        // a refusal at the end would make our new files look like the learner's
+        }
         var outdated = outdated(places, files);
         var sources = outdated.stream().filter(name -> MarkedLayer.isSource(root.resolve(name))).toList();
         var saved = sources.isEmpty() ? Optional.<Path>empty() : Optional.of(StarterFiles.save(root, sources, aside));
@@ -139,8 +143,14 @@ final class PublishedFolder {
         var above = old.above().isEmpty() && old.marked().isEmpty() ? "# " + title + "\n\n" : old.above();
         Files.writeString(root.resolve(README), above + new String(marked, ISO_8859_1) + old.below(), ISO_8859_1);
         hashes.put(README, hash(marked));
+        writeList(publishedLabs);
+    }
+
+    /** Writes in place, which Windows refuses less often than a replacement. */
+    private void writeList(List<String> publishedLabs) throws IOException {
         var list = new TreeMap<>(Map.of("schema", 1, "labs", publishedLabs, "files", hashes));
-        Folders.write(root.resolve(LIST), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(list) + "\n");
+        var text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(list) + "\n";
+        RecordFile.retry(root.resolve(LIST), () -> Folders.write(root.resolve(LIST), text));
     }
 
     /** Each byte is one character, so that the learner's text keeps its encoding. */
