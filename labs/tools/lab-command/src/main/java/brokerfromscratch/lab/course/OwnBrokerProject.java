@@ -2,6 +2,7 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
@@ -20,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,6 +40,11 @@ public final class OwnBrokerProject {
 
     private interface Reading<T> {
         T get() throws IOException;
+    }
+
+    /** Saves the record and the progress that belong to new code. It gets what {@link #write} returns. */
+    public interface Recording {
+        void save(Optional<Path> copy) throws IOException;
     }
 
     OwnBrokerProject(Repository repository) {
@@ -165,12 +172,14 @@ public final class OwnBrokerProject {
     }
 
     /**
-     * Saves a copy of the sources, and then writes the files that differ, each in the encoding that it had.
+     * Saves a copy of the sources, and then writes the files that differ, each in the encoding that it had. If that or the
+     * recording fails, it puts the code and the record back, so that they fit each other and the command can be repeated.
      *
      * @param before the project from which the files were made. If an editor has saved since, nothing is written
      * @return the copy, unless there was nothing to save or to write
      */
-    public Optional<Path> write(ReaderProject before, Map<String, String> files, OwnBrokerLab lab) throws IOException {
+    public Optional<Path> write(ReaderProject before, Map<String, String> files, OwnBrokerLab lab, Recording recording)
+            throws IOException {
         var old = OwnBrokerSource.read(sources).files();
         var changed = new TreeMap<String, byte[]>();
         for (var path : files.keySet().stream().filter(path -> !files.get(path).equals(old.get(path))).toList()) {
@@ -180,15 +189,27 @@ public final class OwnBrokerProject {
         if (!read().files().equals(before.files())) {
             throw new LabException("a file was saved while this command ran, so it has changed nothing. Run it again");
         }
-        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
-        for (var path : old.keySet().stream().filter(path -> !files.containsKey(path)).toList()) {
-            Files.delete(sources.resolve(path));
-        }
-        for (var file : changed.entrySet()) {
-            Files.createDirectories(sources.resolve(file.getKey()).getParent());
-            Files.write(sources.resolve(file.getKey()), file.getValue());
-        }
+        var removed = old.keySet().stream().filter(path -> !files.containsKey(path)).toList();
+        changeOrUndo(removed, changed, () -> recording.save(copy));
         return copy;
+    }
+
+    private void changeOrUndo(List<String> removed, Map<String, byte[]> changed, RecordFile.Change recording) throws IOException {
+        var files = new FileUndo();
+        try {
+            // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
+            for (var path : removed) {
+                files.delete(sources.resolve(path));
+            }
+            for (var file : changed.entrySet()) {
+                files.write(sources.resolve(file.getKey()), file.getValue());
+            }
+            files.include(sources.resolve(ProjectRecord.PATH));
+            recording.make();
+        } catch (IOException | LabException e) {
+            files.undo();
+            throw e;
+        }
     }
 
     private byte[] encoded(String path, String text) throws IOException {

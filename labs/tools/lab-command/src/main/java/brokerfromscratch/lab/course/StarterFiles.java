@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
@@ -56,7 +57,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
             if (texts.containsKey(name)) {
                 Folders.write(path(name), texts.get(name));
             } else {
-                Files.delete(path(name));
+                RecordFile.delete(path(name));
             }
         }
     }

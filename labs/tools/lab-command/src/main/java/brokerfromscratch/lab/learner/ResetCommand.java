@@ -88,7 +88,8 @@ public final class ResetCommand extends LearnerCommand {
         if (lab instanceof OwnBrokerLab && typedFile == null) {
             context.pace().ifPresent(context.progress()::paceChosen);       // the project's record goes with its files
         }
-        reset(given, changed, context);
+        var answers = lab instanceof OwnBrokerLab own ? answersIn(changed, own.shared().read()) : List.<String>of();
+        // The records change first: if one is refused, the files are still there, so the command can be repeated.
         sharing.forEach(context.progress()::begunAgain);
         if (typedFile != null && lab instanceof OwnBrokerLab own && route.isEmpty()) {
             var record = own.shared().record();
@@ -97,6 +98,7 @@ public final class ResetCommand extends LearnerCommand {
             }
             own.shared().save(record);
         }
+        reset(given, changed, answers, context);
         if (sharing.size() > 1 && !green.isEmpty()) {
             context.terminal().say("The steps of %s are open again.", Course.inWords(green));
         }
@@ -110,9 +112,9 @@ public final class ResetCommand extends LearnerCommand {
                 + LearnerContext.type("start", lab.lab(), "--ours"));
     }
 
-    private static void reset(StarterFiles given, List<String> changed, LearnerContext context) throws IOException {
+    private static void reset(StarterFiles given, List<String> changed, List<String> answers, LearnerContext context)
+            throws IOException {
         var terminal = context.terminal();
-        var answers = given.lab() instanceof OwnBrokerLab own ? answersIn(changed, own.shared().read()) : List.<String>of();
         var saved = given.restore(changed);
         var byIsGiven = changed.stream().collect(Collectors.partitioningBy(given.texts()::containsKey,
             Collectors.mapping(StarterFiles::simple, Collectors.toList())));

@@ -9,6 +9,7 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.tasks.NextStep;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -77,6 +78,8 @@ final class Errors {
             System.err.println("lab: " + e.getMessage());
         } else if (e instanceof IOException) {
             System.err.println("lab: disk or network error: " + e);
+        } else if (e instanceof UncheckedIOException) {
+            return failed(e.getCause());
         } else {
             System.err.println("lab: this is a bug in the lab command");
             e.printStackTrace();

@@ -98,10 +98,11 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
         files.put(task.path(), text);
         var record = Passed.of(context).asRecord();
         var terminal = context.terminal();
-        lab.shared().write(project, files, lab)
-            .ifPresent(copy -> terminal.say("A copy of all your sources is in%n  %s", context.repository().show(copy)));
-        lab.shared().save(record.withGiven(task, Given.STUB));
-        context.progress().changeTasks(List.of(task), (any, old) -> old.withQuick(null).withGreen(""));
+        var copy = lab.shared().write(project, files, lab, saved -> {
+            lab.shared().save(record.withGiven(task, Given.STUB));
+            context.progress().changeTasks(List.of(task), (any, old) -> old.withQuick(null).withGreen(""));
+        });
+        copy.ifPresent(folder -> terminal.say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
         terminal.say("%s is a stub again. The rest of your project hasn't changed.", Verdict.titleOf(task));
         terminal.say("  open    %s:%d", context.repository().show(lab.sourceRoot().resolve(task.path())),
             lab.shared().read().lineOf(task));

@@ -79,8 +79,7 @@ public final class TaskStart {
             }
         }
         var after = project.with(move.files(), passed.asRecord().at(target, project.record().release()));
-        var copy = lab.shared().write(project, move.files(), lab);
-        saveRecord(after, move, copy);
+        var copy = lab.shared().write(project, move.files(), lab, saved -> saveRecord(after, move, saved));
         new CarriedProgress(context).save();
         new LabStart(lab, context).begin();
         text.sayWhatHappened(move, returned, copy, plan.restores());

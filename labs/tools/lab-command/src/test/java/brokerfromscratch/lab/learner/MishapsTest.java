@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.Stop;
@@ -86,6 +88,23 @@ class MishapsTest {
 
         assertStops("--tasks", "says step 31.2", "start 31 3");
         assertThat(course.ownBroker().read().position().step()).isEqualTo(new Stop(31, 2));
+    }
+
+    @Test
+    @DisplayName("doesn't result from a step that can't be recorded: code and record are put back, and a second try works")
+    void refusedRecord() throws Exception {
+        var shared = course.ownBroker();
+        var before = shared.read();
+        var lab = Course.of(course.repository()).ownBrokerLab(32);
+
+        assertThatThrownBy(() -> shared.write(before, lab.oursAfter().files(), lab, copy -> {
+            shared.save(before.record().at(new Stop(32, 1), before.record().release()));
+            throw new LabException("progress.json is open");
+        })).hasMessage("progress.json is open");
+
+        assertThat(shared.read().files()).isEqualTo(before.files());
+        assertThat(shared.record()).isEqualTo(before.record());
+        assertThat(start("storeBatch")).contains("write   Partition.storeBatch");
     }
 
     private void assertStops(String arguments, String... words) throws IOException {
