@@ -760,9 +760,9 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- a newer compiler than those that we test may deprecate more; this profile must follow the one that it overrides -->
+    <!-- a compiler after the latest LTS release may deprecate more; this profile must follow the one that it overrides -->
     <profile>
-      <id>untested-jdk</id>
+      <id>after-lts-jdk</id>
       <activation>
         <jdk>[26,)</jdk>
       </activation>

@@ -53,7 +53,8 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
         jdk: [17, 25]
-        # Homebrew's Maven brings the newest JDK. Raise this number with each release of Java.
+        # Homebrew's Maven brings the newest JDK. Raise this number with each release of Java, and then those in
+        # DoctorCommand.java and README.md.
         include:
           - {os: macos-latest, jdk: 27}
     runs-on: ${{ matrix.os }}

@@ -40,8 +40,10 @@ import picocli.CommandLine.Command;
     "Tests a lab, JShell and Maven, checks Java, disk space, the port and the proxy, and explains how to fix any problems.",
     "It works offline and doesn't change your code or progress. The exit code is 1 if the labs can't run."})
 public final class DoctorCommand implements Callable<Integer> {
+    /** The README and the workflow name it, too. All other texts say "17 or newer". */
+    static final int NEWEST_TESTED_JAVA = 27;
     private static final int OLDEST_JAVA = 17;
-    private static final int NEWEST_TESTED_JAVA = 25;
+    private static final String TESTED_JAVAS = OLDEST_JAVA + " to " + NEWEST_TESTED_JAVA;
     private static final String ACTIVE_PROXY =
         "/settings/proxies/proxy[normalize-space(host) and translate(normalize-space(active), 'FALSE', 'false') != 'false']";
 
@@ -99,7 +101,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         return feature <= NEWEST_TESTED_JAVA ? new Finding(Level.OK, "Java", found, "")
             : new Finding(Level.WARN, "Java", found,
-                "Versions 17 to 25 are tested. If something doesn't work, try one of them.");
+                "Versions " + TESTED_JAVAS + " are tested. If something doesn't work, try one with long-term support.");
     }
 
     /** Returns a warning if the command {@code mvn} uses a Java that is not tested. */
@@ -107,7 +109,8 @@ public final class DoctorCommand implements Callable<Integer> {
         if (feature >= OLDEST_JAVA && feature <= NEWEST_TESTED_JAVA) {
             return Optional.empty();
         }
-        return Optional.of(new Finding(Level.WARN, "mvn", "runs on Java " + feature + ", but only 17 to 25 are tested",
+        return Optional.of(new Finding(Level.WARN, "mvn",
+            "runs on Java %d, but only %s are tested".formatted(feature, TESTED_JAVAS),
             "Set JAVA_HOME to the folder of a tested JDK. Otherwise, Homebrew's Maven uses its own JDK, which is the "
                     + "newest one."));
     }

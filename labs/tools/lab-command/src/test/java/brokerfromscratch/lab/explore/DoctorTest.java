@@ -36,10 +36,18 @@ class DoctorTest {
     }
 
     @Test
+    @DisplayName("agrees with the README and the workflow on the newest tested Java")
+    void newestJava() throws IOException {
+        var newest = DoctorCommand.NEWEST_TESTED_JAVA;
+        assertThat(Files.readString(Path.of("../../../README.md"))).contains("17 to " + newest);
+        assertThat(Files.readString(Path.of("../../../.github/workflows/build.yml"))).contains("jdk: " + newest + "}");
+    }
+
+    @Test
     @DisplayName("warns if mvn has a newer Java of its own")
     void javaOfMaven() {
-        assertThat(DoctorCommand.javaOfMaven(25)).isEmpty();
-        assertThat(DoctorCommand.javaOfMaven(27).orElseThrow().help()).contains("JAVA_HOME", "Homebrew");
+        assertThat(DoctorCommand.javaOfMaven(27)).isEmpty();
+        assertThat(DoctorCommand.javaOfMaven(99).orElseThrow().help()).contains("JAVA_HOME", "Homebrew");
     }
 
     @Test
