@@ -37,6 +37,8 @@ final class WebServer implements AutoCloseable {
                 config.routes.get("/" + file, context -> sendFile(file, type, context));
             }
             config.routes.get("/past", context -> context.json(console.past()));
+            // A proxy that compresses the stream, as in a browser IDE, would hold the changes back.
+            config.routes.before("/changes", context -> context.header("Cache-Control", "no-transform"));
             config.routes.sse("/changes", this::stream);
             config.routes.post("/actions/{action}",
                 context -> context.json(console.perform(context.pathParam("action"), new Form(context::formParam))));

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -42,6 +46,16 @@ class WebServerTest {
         for (var other : List.of("http://other.example", "http://127.0.0.1:12345", "null")) {
             assertThat(send("POST /actions/broker", host, "Origin: " + other)).as(other).contains(" 403 ");
         }
+    }
+
+    @Test
+    @DisplayName("forbids a proxy to compress the stream of changes")
+    void uncompressed() throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(server.url() + "changes")).header("Accept", "text/event-stream").build();
+        var response = HttpClient.newHttpClient().send(request, BodyHandlers.ofInputStream());
+        response.body().close();
+
+        assertThat(response.headers().allValues("Cache-Control")).contains("no-transform");
     }
 
     /** The JDK's HTTP clients do not let us choose the Host. */
