@@ -194,7 +194,8 @@ public final class OwnBrokerProject {
         return copy;
     }
 
-    private void changeOrUndo(List<String> removed, Map<String, byte[]> changed, RecordFile.Change recording) throws IOException {
+    /** Deletes and writes files, by their paths, and records that. After a failure, code and record are as they were. */
+    void changeOrUndo(List<String> removed, Map<String, byte[]> changed, RecordFile.Change recording) throws IOException {
         var files = new FileUndo();
         try {
             // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.

@@ -2,10 +2,11 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.slips.Occasion;
 import java.io.IOException;
-import java.util.Comparator;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -54,19 +55,28 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
     private void take(StarterFiles ours, List<String> names, int lastStep) throws IOException {
         var shared = lab.shared();
         var stop = new Stop(Integer.parseInt(lab.lab()), lastStep);
-        var record = names.containsAll(changedIn(ours)) ? shared.record().at(stop, shared.latestRelease()) : shared.record();
+        var record = recordAfterTaking(ours, names, stop);
         if (!names.isEmpty() && !shared.isEmpty()) {
             say("A copy of all your sources is in%n  %s", context.repository().show(ours.saveAll()));
         }
-        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
-        ours.write(names.stream().sorted(Comparator.comparing(ours.texts()::containsKey)).toList());
-        if (!names.isEmpty() && !shared.isEmpty()) {
-            context.progress().oursTaken(lab.lab());
-        }
+        var removed = names.stream().filter(name -> !ours.texts().containsKey(name)).toList();
+        var written = names.stream().distinct().filter(ours.texts()::containsKey)
+            .collect(Collectors.toMap(name -> name, name -> ours.texts().get(name).getBytes(StandardCharsets.UTF_8)));
+        shared.changeOrUndo(removed, written, () -> {
+            shared.save(record);
+            if (!names.isEmpty() && !shared.isEmpty()) {
+                context.progress().oursTaken(lab.lab());
+            }
+        });
+    }
+
+    private ProjectRecord recordAfterTaking(StarterFiles ours, List<String> names, Stop stop) {
+        var shared = lab.shared();
+        var record = names.containsAll(changedIn(ours)) ? shared.record().at(stop, shared.latestRelease()) : shared.record();
         for (var task : lab.pieces().tasks().stream().filter(each -> names.contains(each.path())).toList()) {
             record = record.withGiven(task, stop.includes(task) ? Given.ANSWER : null);
         }
-        shared.save(record);
+        return record;
     }
 
     private static List<String> changedIn(StarterFiles files) {

@@ -52,7 +52,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
     }
 
     /** Makes these files what they are here, without saving anything. */
-    void write(List<String> names) throws IOException {
+    private void write(List<String> names) throws IOException {
         for (var name : names) {
             if (texts.containsKey(name)) {
                 Folders.write(path(name), texts.get(name));
