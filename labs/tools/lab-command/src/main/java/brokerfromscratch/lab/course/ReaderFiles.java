@@ -23,13 +23,15 @@ import java.util.stream.Collectors;
  * generated it, or the course has shipped exactly this content. All names are paths below the folder, with slashes.
  *
  * <p>The resource {@code shipped-files.txt} lists each path with the Git object ids of all its versions. So this class also works
- * for the folder of an older release, and needs no Git.
+ * for the folder of an older release, and needs no Git. A pom's id is taken without its parent's version, which each release
+ * and each archive changes; {@code .ci/release} removes the same text.
  */
 public record ReaderFiles(Path home) {
     private static final Pattern GENERATED = Pattern.compile("(?!src/)(.*/)?target|(.*/)?("
         + "\\.(idea|vscode|settings|classpath|project|gradle|venv|DS_Store|#.*)|node_modules|__pycache__"
         + "|.*(\\.(class|pyc|iml|swp)|~))");
     private static final Pattern FOR_CHANGING = Pattern.compile("pom\\.xml|(config|deploy)/.*|.*\\.(properties|json|jsh)");
+    private static final Pattern PARENT_VERSION = Pattern.compile("(?s)(<parent>.*?<version>)[^<]*");
     private static final Map<String, List<String>> SHIPPED = shipped();
 
     /** Returns the files that the reader has added or changed. */
@@ -46,7 +48,7 @@ public record ReaderFiles(Path home) {
         return name.startsWith("src/main/java/") && MarkedLayer.isSource(Path.of(name));
     }
 
-    /** True if the file is as some version of the course has shipped it, apart from its line ends. */
+    /** True if the file is as some version of the course has shipped it, apart from its line ends and the course's version. */
     public boolean isUnchanged(String name) {
         return isPlain(name) && !versions(name).isEmpty() && versions(name).stream().anyMatch(objectId(name)::startsWith);
     }
@@ -93,6 +95,9 @@ public record ReaderFiles(Path home) {
     private String objectId(String name) {
         try {
             var text = Files.readString(home.resolve(name), ISO_8859_1).replace("\r\n", "\n");
+            if (name.equals("pom.xml")) {
+                text = PARENT_VERSION.matcher(text).replaceFirst("$1");
+            }
             var blob = "blob " + text.length() + "\0" + text;
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(blob.getBytes(ISO_8859_1)));
         } catch (IOException e) {

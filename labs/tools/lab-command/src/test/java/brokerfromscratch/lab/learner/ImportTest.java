@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("After an update, the learner's work")
 class ImportTest {
@@ -97,6 +99,18 @@ class ImportTest {
         assertThat(importOld()).containsSubsequence("your version replaces the course's", "pom.xml");
         assertThat(pom).usingCharset(UTF_8).hasContent(current + "<!-- mine -->");
         assertThat(importOld()).doesNotContain("pom.xml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"999-SNAPSHOT", "16"})
+    @DisplayName("doesn't include a pom that differs from ours only in the course's version")
+    void pomOfOtherVersion(String version) throws Exception {
+        var shipped = Files.readString(Path.of("src/test/resources/imports/pom-of-release-9.xml"));
+        old.write(LAB + "pom.xml", shipped.replace("9-SNAPSHOT", version));
+        var newer = here.write(LAB + "pom.xml", shipped + "<!-- newer -->");
+
+        assertThat(importOld()).doesNotContain("pom.xml");
+        assertThat(newer).usingCharset(UTF_8).hasContent(shipped + "<!-- newer -->");
     }
 
     @Test
