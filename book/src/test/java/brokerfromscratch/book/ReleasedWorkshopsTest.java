@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,6 +62,10 @@ class ReleasedWorkshopsTest {
             var current = deck.slides().stream().map(Deck.Slide::id).filter(id -> !id.startsWith("slide-")).toList();
             var ids = released.computeIfAbsent(deck.number(), any -> new TreeSet<>());
             for (var gone : ids.stream().filter(id -> !current.contains(id)).toList()) {
+                assertThat(finder.formerIds().getOrDefault(deck.number(), Map.of()).keySet())
+                    .withFailMessage("Deck %s has lost the released slide `%s`. List it in slides/former-ids.yaml.",
+                        deck.number(), gone)
+                    .contains(gone);
                 var warnings = new ArrayList<String>();
                 assertThat(finder.find(deck.number() + " " + gone, warnings).size() + warnings.size()).as(gone).isOne();
             }

@@ -18,12 +18,12 @@ class PeerVersionsTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    @DisplayName("is one that the last release accepts")
+    @DisplayName("is one that the last release accepts, on each listener that has the request")
     void lastRelease(ApiKeys api) throws IOException {
         try (var table = getClass().getResourceAsStream("/last-release-versions.csv")) {
             var rows = new String(table.readAllBytes(), UTF_8).lines().map(line -> line.split(","));
 
-            assertThat(rows.filter(row -> row[0].equals(api.name))).singleElement().satisfies(row ->
+            assertThat(rows.filter(row -> row[0].equals(api.name))).isNotEmpty().allSatisfy(row ->
                     assertThat(PeerVersions.of(api)).isBetween(Short.valueOf(row[1]), Short.valueOf(row[2])));
         }
     }
