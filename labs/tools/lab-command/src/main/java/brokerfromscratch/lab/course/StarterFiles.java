@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
@@ -51,12 +52,12 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
     }
 
     /** Makes these files what they are here, without saving anything. */
-    void write(List<String> names) throws IOException {
+    private void write(List<String> names) throws IOException {
         for (var name : names) {
             if (texts.containsKey(name)) {
                 Folders.write(path(name), texts.get(name));
             } else {
-                Files.delete(path(name));
+                RecordFile.delete(path(name));
             }
         }
     }
