@@ -60,11 +60,11 @@ class CourseTest {
 
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"segmants", "99", "002", "", "02-", "-2"})
-    @DisplayName("calls anything else wrong use, and says which labs exist")
+    @DisplayName("calls anything else wrong use, and says how to list the labs")
     void unknown(String typed) throws IOException {
         yaml("labs/01-records/lab.yaml");
         assertThatThrownBy(() -> course.lab(typed)).isInstanceOf(WrongUse.class)
-            .hasMessageContaining("no lab '" + typed + "'").hasMessageContaining("exist: 01-records.");
+            .hasMessageContaining("no lab '" + typed + "'").hasMessageEndingWith("lab --all");
     }
 
     @Test
