@@ -246,7 +246,8 @@ class OwnBrokerTest {
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
 
         course.progress().routeChosen("scratch");
-        assertThat(course.firstScreen()).contains("-> 31", "lab start --tasks", "lab --pace").doesNotContain("after it", "anywhere");
+        assertThat(course.firstScreen()).contains("-> 31", "lab start --tasks", "lab --pace")
+            .doesNotContain("after it", "anywhere");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
 
         context.course().ownBrokerLabs().forEach(lab -> course.finish(lab.lab()));
