@@ -194,10 +194,21 @@ final class DiskOperator extends Operator {
         });
         step(section, "Remove the voter with the lost disk's `DirectoryId`, and add the new one", () -> {
             var newId = ownRow("Observer").get("DirectoryId");
-            run(1, "-id 13", "-id " + machine.id, "OLD_DIRECTORY_ID", ownRow("Follower").get("DirectoryId"));
-            run(2);
+            var oldId = ownRow("Follower").get("DirectoryId");
+            runOnLeader(command(1, "-id 13", "-id " + machine.id, "OLD_DIRECTORY_ID", oldId));
+            runOnLeader(command(2));
             until("the new disk is a follower without lag",
                 () -> ownRow("Follower").entrySet().containsAll(Map.of("DirectoryId", newId, "Lag", "0").entrySet()));
+        });
+    }
+
+    /** Repeats a command after the one failure for which the page says so. */
+    private void runOnLeader(String command) {
+        until("the command reaches the active controller", () -> {
+            var ended = type(command);
+            var isMisdirected = ended.output().contains("NotLeaderOrFollowerException");
+            assertThat(isMisdirected || ended.exitCode() == 0).as("%s failed:%n%s", command, ended.output()).isTrue();
+            return !isMisdirected;
         });
     }
 
