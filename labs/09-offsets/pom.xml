@@ -5,7 +5,7 @@
   <parent>
     <groupId>brokerfromscratch</groupId>
     <artifactId>labs</artifactId>
-    <version>17-SNAPSHOT</version>
+    <version>18-SNAPSHOT</version>
   </parent>
   <artifactId>lab-09-offsets</artifactId>
   <name>labs/09-offsets</name>

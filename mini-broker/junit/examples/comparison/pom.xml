@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>17-SNAPSHOT</version>
+          <version>18-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
