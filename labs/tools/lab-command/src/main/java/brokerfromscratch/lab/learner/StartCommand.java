@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     "At the other paces, only --ours, --tasks and --stub change files.",
     "Example: ./lab start 02, ./lab start 02 --step 3, ./lab start --tasks, or ./lab start onAccepted"})
 public final class StartCommand extends LearnerCommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NN|TASK",
         description = "The lab: 2, 02, segments or 02-segments. Or a task: onAccepted or Replication.onAccepted.")
     private String typed;
 

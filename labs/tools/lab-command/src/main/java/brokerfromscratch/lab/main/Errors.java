@@ -11,6 +11,7 @@ import brokerfromscratch.lab.tasks.NextStep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,28 +30,60 @@ final class Errors {
     private Errors() {}
 
     static int wrongUse(ParameterException e, String[] arguments) {
-        if (e instanceof UnmatchedArgumentException unmatched) {
-            unknown(unmatched.getUnmatched().get(0), e.getCommandLine());
-        } else {
+        var command = e.getCommandLine();
+        if (!(e instanceof UnmatchedArgumentException unmatched)) {
             var words = e.getMessage().lines().findFirst().orElse("the arguments are not valid");
-            sayWithHelp(NOT_A_NUMBER.matcher(MISSING.matcher(words).replaceAll("$1 is missing"))
-                .replaceAll("$1 must be a whole number, but it was $2"), e.getCommandLine());
+            var problem = NOT_A_NUMBER.matcher(MISSING.matcher(words).replaceAll("$1 is missing"))
+                .replaceAll("$1 must be a whole number, but it was $2");
+            wrongWords(command, List.of(arguments), () -> sayWithHelp(problem, command));
+            return WRONG_USE;
         }
-        inviteNewcomer(e.getCommandLine());
+        var word = unmatched.getUnmatched().get(0);
+        if (command.getParent() == null) {
+            unknownCommand(word, command);
+        } else if (word.startsWith("-")) {
+            sayUnknown(word, Spelling.meant(word, namesIn(command)), command);
+            inviteNewcomer(command);
+        } else {
+            wrongWords(command, List.of(arguments), () -> sayUnknown(word, Spelling.meant(word, namesIn(command)), command));
+        }
         return WRONG_USE;
     }
 
-    private static void unknown(String word, CommandLine command) {
-        var problem = "'" + word + "' is not a known command or option";
-        var isFirstWord = command.getParent() == null;
-        var answer = Optional.of(word).filter(any -> isFirstWord)
-            .flatMap(any -> Lab.learnerIfReadable().flatMap(context -> new Guess(word, context).answer()));
-        var meant = Spelling.meant(word, namesIn(command)).filter(any -> answer.isEmpty());
-        sayWithHelp(problem + meant.map(name -> "; did you mean " + name).orElse(""), command);
-        answer.ifPresent(System.err::println);
-        if (isFirstWord && meant.isEmpty()) {
-            Lab.learnerIfReadable().flatMap(NextStep::ifKnown).ifPresent(next -> next.lines().forEach(System.err::println));
+    /** A guess gets one answer: the command that does it, the one that it's a typo of, or else the next step. */
+    private static void unknownCommand(String word, CommandLine lab) {
+        var learner = Lab.learnerIfReadable();
+        var asPlace = LabWords.in(lab.getCommandSpec(), List.of("start", word));
+        var answer = learner.flatMap(context -> new Guess(word, context).answer().or(new Correction(asPlace, context)::toOpen));
+        var meant = Spelling.meant(word, namesIn(lab)).filter(any -> answer.isEmpty());
+        sayUnknown(word, meant, lab);
+        if (meant.isEmpty()) {
+            answer.ifPresentOrElse(System.err::println, () -> learner.ifPresent(Errors::sayNextStep));
         }
+    }
+
+    /** A step or a task that the command can't take gets the right command instead of the error. */
+    private static void wrongWords(CommandLine command, List<String> arguments, Runnable sayError) {
+        var typed = LabWords.in(command.getCommandSpec().root(), arguments);
+        var correction = Optional.of(typed).filter(any -> !typed.named().isEmpty()).flatMap(any -> Lab.learnerIfReadable())
+            .map(context -> new Correction(typed, context));
+        var corrected = correction.map(Correction::lines).orElse(List.of());
+        if (!corrected.isEmpty()) {
+            corrected.forEach(System.err::println);
+            return;
+        }
+        sayError.run();
+        correction.filter(Correction::hasUnknownWord)
+            .ifPresentOrElse(found -> sayNextStep(found.context()), () -> inviteNewcomer(command));
+    }
+
+    private static void sayNextStep(LearnerContext learner) {
+        NextStep.ifKnown(learner).ifPresent(next -> next.lines().forEach(System.err::println));
+    }
+
+    private static void sayUnknown(String word, Optional<String> meant, CommandLine command) {
+        sayWithHelp("'" + word + "' is not a known command or option" + meant.map(name -> "; did you mean " + name).orElse(""),
+            command);
     }
 
     private static Collection<String> namesIn(CommandLine command) {
@@ -63,7 +96,11 @@ final class Errors {
         System.err.println("lab: " + problem + ". For help: " + OperatingSystem.labCommand() + name + " --help");
     }
 
-    static int failed(Throwable thrown, CommandLine command) {
+    static int failed(Throwable thrown, CommandLine command, List<String> arguments) {
+        if (thrown instanceof WrongUse) {
+            wrongWords(command, arguments, () -> failed(thrown));
+            return WRONG_USE;
+        }
         var exitCode = failed(thrown);
         var isRefusal = thrown instanceof LabException && !(thrown instanceof NotJudged);
         if (isRefusal && !thrown.getMessage().contains("start --tasks")) {

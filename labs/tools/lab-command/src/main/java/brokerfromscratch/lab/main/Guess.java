@@ -6,36 +6,48 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.tasks.NextStep;
 import java.util.Locale;
 import java.util.Optional;
 
 /** A word that somebody has tried as a command, because another tool has it or because it names a lab. */
 record Guess(String word, LearnerContext context) {
-    /** Returns a sentence with the command that does it here. */
+    /** Returns a sentence with the command that does it here. Without one, as for {@code next}, the answer is the next step. */
     Optional<String> answer() {
         return Optional.ofNullable(switch (word.toLowerCase(Locale.ROOT)) {
-            case "next", "continue", "resume", "go" -> "To go on: " + type("start");
-            case "test", "tests", "verify", "validate" -> "To test your code: " + type("check");
-            case "skip" -> toSkip();
             case "status", "progress", "info", "where" -> "To see where you are: " + type("").strip();
             case "ls", "labs", "tasks", "exercises", "lessons" -> "To list the labs: " + type("--all");
-            case "stuck", "hints", "tip" -> "For a hint: " + type("hint");
-            case "answer", "solve" -> "To see our code: " + type("solution");
-            case "undo", "restart", "revert" -> "To begin a task or a lab again: " + type("reset --help");
             case "read", "docs", "open", "tutorial" -> "To read the book: " + type("book");
-            case "submit" -> "To hand in your work: " + type("hand-in");
             case "shell", "repl" -> "For a shell with a broker: " + type("jshell");
-            default -> context.course().find(word).filter(CourseLab::exists)
-                .map(lab -> "To open lab %s: %s".formatted(lab.folder(), type("start", lab.lab()))).orElse(null);
+            default -> context.course().find(word).filter(CourseLab::exists).map(this::toOpen)
+                .or(() -> context.progress().current().map(context::lab).map(this::inLab)).orElse(null);
         });
     }
 
-    private String toSkip() {
-        var lab = context.progress().current().map(context::lab).filter(CourseLab::exists);
-        if (lab.isEmpty() || lab.get() instanceof OwnBrokerLab && context.hasPace(Pace.TASKS)) {
+    /** A newcomer may take lab 01 for the beginning, so they get the same remark as from {@code lab start}. */
+    private String toOpen(CourseLab lab) {
+        return "To open lab %s: %s".formatted(lab.folder(), type("start", lab.lab()))
+            + (context.isNewcomer() ? System.lineSeparator() + NextStep.INVITATION : "");
+    }
+
+    /** These commands need a current lab. Returns null for any other word. */
+    private String inLab(CourseLab lab) {
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "test", "tests", "verify", "validate" -> "To test your code: " + type("check");
+            case "skip" -> toSkip(lab);
+            case "stuck", "hints", "tip" -> "For a hint: " + type("hint");
+            case "answer", "solve" -> "To see our code: " + type("solution");
+            case "undo", "restart", "revert" -> "To begin a task or a lab again: " + type("reset --help");
+            case "submit" -> "To hand in your work: " + type("hand-in");
+            default -> null;
+        };
+    }
+
+    private String toSkip(CourseLab lab) {
+        if (lab instanceof OwnBrokerLab && context.hasPace(Pace.TASKS)) {
             return "To skip a task and take our answer: " + type("start --ours");
         }
         return "To skip to a later step or lab, with our code for the rest: "
-            + type(lab.get() instanceof OwnBrokerLab ? "start NN STEP --ours" : "start NN STEP");
+            + type(lab instanceof OwnBrokerLab ? "start NN STEP --ours" : "start NN STEP");
     }
 }

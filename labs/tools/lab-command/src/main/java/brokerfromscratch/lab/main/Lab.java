@@ -38,6 +38,7 @@ import brokerfromscratch.lab.sites.SiteCommand;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -116,7 +117,9 @@ final class Lab implements Callable<Integer> {
     /** Runs one command. Returns its exit code: 0 done, 1 failed, 2 wrong use, 3 nothing was judged. */
     static int execute(String... arguments) {
         try {
-            return commandLine().execute(withHelpLast(arguments));
+            var lab = commandLine();
+            var words = List.of(withHelpLast(arguments));
+            return lab.execute(LabWords.in(lab.getCommandSpec(), words).withStepApart().orElse(words).toArray(String[]::new));
         } catch (NoClassDefFoundError e) {
             return Errors.failed(e);
         }
@@ -141,7 +144,7 @@ final class Lab implements Callable<Integer> {
         lab.getSubcommands().get("zookeeper").setStopAtPositional(true);
         lab.setExecutionStrategy(Lab::run);
         lab.setParameterExceptionHandler(Errors::wrongUse);
-        lab.setExecutionExceptionHandler((e, commandLine, parsed) -> Errors.failed(e, commandLine));
+        lab.setExecutionExceptionHandler((e, commandLine, parsed) -> Errors.failed(e, commandLine, parsed.originalArgs()));
         return lab;
     }
 

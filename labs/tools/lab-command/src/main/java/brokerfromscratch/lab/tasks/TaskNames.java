@@ -40,11 +40,11 @@ public record TaskNames(List<Piece> tasks) {
     }
 
     /** Returns the shortest name that fits only this task. */
-    String of(Piece task) {
+    public String of(Piece task) {
         return matching(task.task().method()).size() == 1 ? task.task().method() : Verdict.titleOf(task);
     }
 
-    private List<Piece> matching(String typed) {
+    public List<Piece> matching(String typed) {
         return tasks.stream().filter(task -> Stream.of(task.id(), task.task().method(), Verdict.titleOf(task))
             .anyMatch(typed::equalsIgnoreCase)).toList();
     }

@@ -2,6 +2,8 @@ package brokerfromscratch.lab.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The lab command")
 class LabTest {
@@ -72,7 +75,7 @@ class LabTest {
         var calls = new String[][] {{"dmeo"}, {"demo", "--kep"}, {"demo", "--lines", "many"}, {"demo", "--lines", "0"},
             {"run", "--port", "65536"}, {"run", "--data"}, {"run", "here"}, {"start", "02", "1", "2"},
             {"hint", "02", "1", "2"}, {"hint", "--al"}, {"solution", "02", "1", "2"},
-            {"reset", "02", "A.java", "B.java"}, {"which", "02"}, {"moment", "--all"}, {"author", "strters"}};
+            {"which", "02"}, {"moment", "--all"}, {"author", "strters"}};
         for (var call : calls) {
             err.reset();
             assertThat(Lab.execute(call)).as(String.join(" ", call)).isEqualTo(2);
@@ -82,15 +85,23 @@ class LabTest {
     }
 
     @Test
-    @DisplayName("answers with one line and exit code 2 also where a lab, a step or an answer does not exist")
+    @DisplayName("answers with one line and exit code 2 also where a route does not exist, or options don't fit")
     void noSuchThing() {
-        var calls = new String[][] {{"start", "segmets"}, {"hint", "zz"}, {"hint", "02", "2"},
-            {"hint", "02", "one"}, {"moment", "none"}, {"check", "02", "--mine"}, {"--route", "long"}};
+        var calls = new String[][] {{"check", "02", "--mine"}, {"--route", "long"}};
         for (var call : calls) {
             err.reset();
             assertThat(Lab.execute(call)).as(String.join(" ", call)).isEqualTo(2);
             assertThat(text(err).lines()).singleElement().asString().startsWith("lab: ");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start segmets", "hint zz", "hint 02 2", "hint 02 one", "moment none", "reset 02 A.java B.java"})
+    @DisplayName("adds the next step to that line where a lab, a step or a file does not exist")
+    void noSuchLab(String words) {
+        assertThat(Lab.execute(words.split(" "))).isEqualTo(2);
+        assertThat(text(err).lines()).satisfiesExactly(error -> assertThat(error).startsWith("lab: "),
+            next -> assertThat(next).contains("lab start 02"));
     }
 
     @Test
@@ -121,7 +132,8 @@ class LabTest {
         Lab.execute("check", "02", "one");
         Lab.execute("demo", "--lines", "many");
 
-        assertThat(text(err).lines()).extracting(line -> line.substring(0, line.indexOf(". ")))
+        assertThat(text(err).lines()).filteredOn(line -> line.startsWith("lab: "))
+            .extracting(line -> line.substring(0, line.indexOf(". ")))
             .containsExactly("lab: STEP must be a whole number, but it was 'one'",
                 "lab: --lines must be a whole number, but it was 'many'");
     }
@@ -164,9 +176,9 @@ class LabTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"next, lab start", "test, lab check", "skip, lab start --ours", "2, lab start 02", "begin, --help",
+    @CsvSource({"next, --help", "test, --help", "skip, --help", "2, lab start 02", "begin, --help",
         "init, --help", "--version, --help", "hint 99, lab --all", "check --next, check --help"})
-    @DisplayName("answers any other guess with the command that does it, if there is one, and leads a newcomer to the course")
+    @DisplayName("leads a newcomer to the course after any other guess")
     void otherGuesses(String words, String command) throws IOException {
         Files.createFile(Files.createDirectories(root.resolve("labs/31-38-own-broker/steps")).resolve("31-own-topics.yaml"));
 
@@ -176,6 +188,17 @@ class LabTest {
         assertThat(lines.get(lines.size() - 2)).endsWith(command);
         assertThat(lines.get(lines.size() - 1)).contains("lab start --tasks");
         assertThat(text(err)).doesNotContain("did you mean");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"test, lab check", "skip, lab start NN STEP", "read, lab book", "2, lab start 02", "go, lab moment 02"})
+    @DisplayName("gives a reader in a lab one answer to a guess: the command that does it, or else the next step")
+    void oneAnswer(String word, String command) {
+        Progress.of(new Repository(root)).started("02");
+
+        assertThat(Lab.execute(word)).isEqualTo(2);
+
+        assertThat(text(err).split("--help")[1].strip()).endsWith(command).matches("(?s)To [^\\n]*|You are in lab 02.*");
     }
 
     private static String text(ByteArrayOutputStream stream) {
