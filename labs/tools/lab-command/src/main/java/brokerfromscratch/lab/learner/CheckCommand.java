@@ -59,7 +59,8 @@ public final class CheckCommand implements Callable<Integer> {
         description = "The lab (default: the current one).")
     private String typed;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "Check only this step.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "STEP",
+        description = "Check only this step. In every command with a STEP, 33.1 means the same as 33 1.")
     private Integer step;
 
     @Option(names = "--all", description = "Show all checks that don't pass, not just the first.")
@@ -212,7 +213,7 @@ public final class CheckCommand implements Callable<Integer> {
                     TaskStartText.sayIfOutdated(context);
                 }
                 if (report.exitCode() == 0 || context.isNewcomer()) {
-                    ProgressUpdate.sayNextStep(context, report.exitCode() == 0);
+                    ProgressUpdate.sayNextStep(context, Optional.of(lab), report.exitCode() == 0);
                 }
             }
             return report.exitCode();
@@ -237,7 +238,7 @@ public final class CheckCommand implements Callable<Integer> {
                 .formatted(typed));
         }
         var isGreen = new AllLabs(repository, terminal).check();
-        ProgressUpdate.sayNextStep(LearnerContext.at(repository, terminal), isGreen);
+        ProgressUpdate.sayNextStep(LearnerContext.at(repository, terminal), Optional.empty(), isGreen);
         return isGreen ? 0 : 1;
     }
 

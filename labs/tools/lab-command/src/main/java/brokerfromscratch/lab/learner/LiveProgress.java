@@ -62,7 +62,7 @@ class LiveProgress implements JobListener {
     void conclude(LabReport report, boolean isGreen) {
         update.ifPresent(each -> {
             each.conclude(report, isGreen);
-            ProgressUpdate.sayNextStep(context, isGreen);
+            ProgressUpdate.sayNextStep(context, Optional.of(lab), isGreen);
         });
     }
 

@@ -15,6 +15,7 @@ import brokerfromscratch.lab.tasks.FinaleAdvice;
 import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskRoute;
+import java.util.Optional;
 
 /** Saves the results of a lab's checks in the learner's progress, and says what follows from them. */
 final class ProgressUpdate {
@@ -103,12 +104,19 @@ final class ProgressUpdate {
         }
     }
 
-    /** After a failure, it names only code to write, because any other step would lead past that failure. */
-    static void sayNextStep(LearnerContext context, boolean isGreen) {
+    /**
+     * Ends a check with the next step. After a failure, that must be code to write in the checked lab, because any other step
+     * would lead away from that failure. A newcomer is always told where the course begins.
+     *
+     * @param checked empty after a check of several labs
+     */
+    static void sayNextStep(LearnerContext context, Optional<CourseLab> checked, boolean isGreen) {
         var next = NextStep.of(context);
-        if (isGreen || next.kind() == NextStep.Kind.CODE || next.kind() == NextStep.Kind.BEGINNING) {
+        if (isGreen || next.kind() == NextStep.Kind.CODE && next.lab().equals(checked.map(CourseLab::lab))) {
             context.terminal().say("");
             next.lines().forEach(context.terminal()::say);
+        } else if (context.isNewcomer()) {
+            context.terminal().say("%n%s", NextStep.INVITATION);
         }
     }
 

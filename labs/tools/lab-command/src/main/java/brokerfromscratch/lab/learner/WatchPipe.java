@@ -105,7 +105,7 @@ final class WatchPipe {
         found.remarks().forEach(terminal::say);
         update.sayIfDone(report, report.isAllGreen());
         if (report.isAllGreen()) {
-            ProgressUpdate.sayNextStep(context, true);
+            ProgressUpdate.sayNextStep(context, Optional.of(lab), true);
         } else if (context.isNewcomer()) {
             terminal.say(NextStep.INVITATION);
         }
