@@ -20,7 +20,7 @@ public final class LabProgress {
     Integer edition;
     /** The last edition before this one that the learner has finished; null if there is none. */
     Integer earlier;
-    /** A time as text. */
+    /** When the lab was opened, as text. */
     String started;
     /** When all core steps and the moment were green for the first time. */
     String finished;
@@ -69,7 +69,13 @@ public final class LabProgress {
         return earlier == null ? 0 : earlier;
     }
 
+    /** True if the lab was opened or checked. */
     public boolean isStarted() {
+        return isOpened() || !checked.isEmpty();
+    }
+
+    /** The same, but false if the learner has only run a red check of it while they were in another lab. */
+    boolean isOpened() {
         return started != null;
     }
 

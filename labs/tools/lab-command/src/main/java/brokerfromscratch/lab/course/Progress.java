@@ -248,8 +248,9 @@ public final class Progress {
         change(place -> {
             place.current = place.current == null ? lab : place.current;
             var progress = place.labs.computeIfAbsent(lab, this::none);
-            progress.started = progress.started == null ? now() : progress.started;
             change.accept(progress);
+            var isOnlyRed = !lab.equals(place.current) && !progress.hasResults() && !progress.checked.isEmpty();
+            progress.started = progress.started == null && !isOnlyRed ? now() : progress.started;
         });
     }
 

@@ -81,7 +81,7 @@ public record Route(String name, String title, List<String> labs, Map<String, St
 
     /** Only its own labs count, and only their first start, so neither a detour nor a second look sends the learner back. */
     private Optional<String> begunLast(Progress progress) {
-        return Stream.concat(labs.stream(), laterLabs().stream()).filter(lab -> progress.lab(lab).isStarted())
+        return Stream.concat(labs.stream(), laterLabs().stream()).filter(lab -> progress.lab(lab).isOpened())
             .max(Comparator.comparing((String lab) -> progress.lab(lab).started)
                 .thenComparing(lab -> progress.current().equals(Optional.of(lab))));       // those times are whole seconds
     }
@@ -103,6 +103,6 @@ public record Route(String name, String title, List<String> labs, Map<String, St
     /** Returns the chapter that comes before a lab, for as long as the learner has neither started nor finished that lab. */
     public Optional<String> chapterDueBefore(String lab, Progress progress) {
         var saved = progress.lab(lab);
-        return Optional.ofNullable(chapters.get(lab)).filter(chapter -> !saved.isStarted() && !saved.isFinished());
+        return Optional.ofNullable(chapters.get(lab)).filter(chapter -> !saved.isOpened() && !saved.isFinished());
     }
 }

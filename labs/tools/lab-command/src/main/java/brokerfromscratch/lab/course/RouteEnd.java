@@ -50,7 +50,7 @@ public record RouteEnd(LearnerContext context, Route route) {
     private boolean isPassedOver(Offer offer) {
         var labAfter = route.then().stream().dropWhile(each -> !each.equals(offer)).flatMap(each -> each.lab().stream());
         return offer.lab().isEmpty()
-            && labAfter.limit(1).map(context.progress()::lab).anyMatch(lab -> lab.isStarted() || lab.isFinished());
+            && labAfter.limit(1).map(context.progress()::lab).anyMatch(lab -> lab.isOpened() || lab.isFinished());
     }
 
     private static Offer offerOf(Route other) {
