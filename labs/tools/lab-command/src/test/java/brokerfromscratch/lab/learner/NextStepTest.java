@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
@@ -11,24 +12,38 @@ import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.JobListener;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
+import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.demo.DemoReport;
+import brokerfromscratch.lab.main.TypedCommand;
+import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.Stop;
+import brokerfromscratch.lab.rules.RulesReport;
+import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.screen.Line;
 import brokerfromscratch.lab.screen.QuickResult;
 import brokerfromscratch.lab.screen.Window;
+import brokerfromscratch.lab.tasks.FinaleAdvice;
+import brokerfromscratch.lab.tasks.NextStep;
+import brokerfromscratch.lab.tasks.Passed;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -36,14 +51,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
-/** The results of the checks are scripted: a finished lab passes again, and any other has only stubs. */
-@DisplayName("Lab alone, the demo, check, watch with its key n, and start")
+/** The results of the checks are scripted: a lab passes if it's finished or the reader works on it. Others have only stubs. */
+@DisplayName("The next step")
 @Tag("long")
 class NextStepTest implements SaveJudge.Tools {
     private static final Window WINDOW = new Window(200, 40, false);
 
+    /** A command ends with its sentence or its line. The advice also mentions three that aren't a step. */
+    private static final Pattern COMMAND = Pattern.compile(
+        Pattern.quote(OperatingSystem.labCommand()) + " (?!hint|hand-in|--help)([a-z-][\\w -]*?)(?=[.,\n]|  |$)");
+    private static final List<String> OTHER_LABS = List.of("38", "26", "22", "02", "31");
+    private static final int MOST_TURNS = 200;
+
     private SmallCourse course;
+    private Course labs;
+    private int detours;
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -59,7 +84,7 @@ class NextStepTest implements SaveJudge.Tools {
         its finale                  | 20 | lab demo --mine --brokers 3 |    | lab demo --mine --brokers 3
         the end                     | 22 | the end of the course       |    | the end of the course
         """)
-    @DisplayName("all name the same next step")
+    @DisplayName("is the same in lab alone, the demo, check, watch with its key n, and start")
     void agree(String state, String lab, String named, String openedByN, String afterStart, @TempDir Path root) throws Exception {
         course = OwnBrokerTest.course(root);
         reach(lab);
@@ -71,10 +96,102 @@ class NextStepTest implements SaveJudge.Tools {
         assertThat(course.say(new StartCommand())).as("start").contains(afterStart);
     }
 
-    private void reach(String lab) throws Exception {
-        for (var each : "03 06 07 11 12 13 14 15 17 20 21 22 23 26".split(" ")) {
-            course.addLab(each, context().lab(each).name());
+    @ParameterizedTest
+    @ValueSource(strings = {"short", "applications", "operations", "scratch", Course.NO_ROUTE})
+    @DisplayName("leads a reader who obeys it through their whole route, in spite of red checks of other labs")
+    void obey(String name, @TempDir Path root) throws Exception {
+        course = OwnBrokerTest.course(root);
+        addLabs();
+        if (!name.equals("scratch")) {              // that's where a newcomer is led anyway
+            assertThat(TypedCommand.in(root, "--route", name).exitCode()).isZero();
         }
+
+        var advised = new LinkedHashSet<String>();
+        for (int turn = 0; obeyOnce(ask(turn), advised); turn++) {
+            assertThat(turn).as("turns after " + advised).isLessThan(MOST_TURNS);
+        }
+
+        assertThat(advised).containsExactlyElementsOf(wholeRoute(name));
+    }
+
+    /** Takes a detour, and then types {@code next}. That is slow, so within a lab, only every thirteenth turn does it. */
+    private String ask(int turn) {
+        var step = NextStep.of(context());
+        if (Set.of(NextStep.Kind.CODE, NextStep.Kind.COMMAND).contains(step.kind()) && turn % 13 != 1) {
+            return String.join("\n", step.lines());
+        }
+        var other = OTHER_LABS.get(detours++ % OTHER_LABS.size());
+        if (course.progress().current().filter(lab -> !lab.equals(other)).isPresent()) {     // or it would be their first lab
+            var said = printed(context -> new LiveProgress(context, context.lab(other), true)
+                .conclude(report(context.lab(other).check(), Status.TODO), false));
+            assertThat(commandsIn(said)).as("advice after a red check of lab " + other).isEmpty();
+            assertThat(NextStep.of(context())).as("the step after a red check of lab " + other).isEqualTo(step);
+        }
+        return TypedCommand.in(course.repository().root(), "next").output();
+    }
+
+    /** Nothing records that a page was read, so this goes on to the command after it. Returns false if there is none. */
+    private boolean obeyOnce(String advice, Set<String> advised) throws Exception {
+        for (var command : commandsIn(advice)) {
+            var route = context().course().route(course.progress()).filter(each -> each.end().equals(command));
+            var words = List.of(command.split(" "));
+            if (route.isPresent()) {
+                advised.add(command);
+                new Milestones(course.progress()).finalePassed(command);
+                var offered = commandsIn(String.join("\n", new FinaleAdvice(context(), route.get()).lines()));
+                offered.stream().filter(offer -> !offer.matches("(start|--route) .*")).forEach(advised::add);
+            } else if (words.get(0).equals("start")) {
+                CommandLine.populateCommand(new StartCommand(), words.stream().skip(1).toArray(String[]::new)).at(context());
+                advised.add("start " + course.progress().current().orElseThrow());
+            } else if (command.matches("(watch|check|moment).*")) {
+                work(words.size() > 1 ? words.get(1) : null);
+            } else {
+                advised.add(command);
+                continue;
+            }
+            return true;
+        }
+        return false;
+    }
+
+    private static List<String> commandsIn(String advice) {
+        return COMMAND.matcher(advice).results().map(found -> found.group(1)).filter(each -> !each.equals("--route")).toList();
+    }
+
+    /** Answers the open tasks, or if there are none, passes the lab. */
+    private void work(String labOrNull) throws IOException {
+        var context = context();
+        var lab = context.lab(labOrNull);
+        var open = TaskRoute.through(lab, context).map(TaskRoute::pending).orElse(List.of());
+        if (open.isEmpty()) {
+            new ProgressUpdate(context, lab).save(report(lab.check(), Status.PASSED));
+            return;
+        }
+        for (var file : context.course().ownBroker().read().with(Given.ANSWER, open).entrySet()) {
+            Folders.write(lab.sourceRoot().resolve(file.getKey()), file.getValue());
+        }
+        var passed = List.of(new Verdict.Test("a test", Verdict.Kind.PASSED, List.of(), null));
+        var verdicts = open.stream().map(task -> new Verdict(task, "", passed)).toList();
+        Passed.of(context).note(new RulesReport(Optional.empty(), verdicts));
+    }
+
+    /** Returns what course.yaml says, as commands. */
+    private List<String> wholeRoute(String name) {
+        var all = context().course();
+        return all.routes().stream().filter(route -> route.name().equals(name)).findFirst()
+            .map(route -> Stream.of(route.stops().stream().map(stop -> (all.lab(stop).exists() ? "start " : "book ") + stop),
+                Stream.of(route.end()), route.then().stream().map(Route.Offer::command)).flatMap(part -> part))
+            .orElseGet(() -> all.labs().stream().filter(CourseLab::exists).map(lab -> "start " + lab.lab())).toList();
+    }
+
+    private void addLabs() throws IOException {
+        for (var lab : context().course().layerLabs().stream().filter(each -> !each.lab().equals("19")).toList()) {
+            course.addLab(lab.lab(), lab.name());
+        }
+    }
+
+    private void reach(String lab) throws Exception {
+        addLabs();
         switch (lab) {
             case "03" -> course.say(new StartCommand(), "3");
             case "31" -> course.say(new StartCommand(), "--tasks");
@@ -134,7 +251,10 @@ class NextStepTest implements SaveJudge.Tools {
     }
 
     private LabReport report(CheckJob job) {
-        var status = course.progress().lab(job.lab().lab()).isFinished() ? Status.PASSED : Status.TODO;
+        return report(job, course.progress().lab(job.lab().lab()).isFinished() ? Status.PASSED : Status.TODO);
+    }
+
+    private static LabReport report(CheckJob job, Status status) {
         var checks = Stream.concat(job.lab().steps().stream().map(step -> step.number()), Stream.of(0))
             .map(step -> new CheckResult("Check", "step" + step, "a title", "", false, step, step == 0, status, "", null, null,
                 "", List.of(), List.of(), 0, 0));
@@ -142,12 +262,18 @@ class NextStepTest implements SaveJudge.Tools {
     }
 
     private LearnerContext context() {
-        return LearnerContext.at(course.repository(), Terminal.into(System.out));
+        return context(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
+    }
+
+    /** The course keeps the small broker's pieces, which are slow to read. */
+    private LearnerContext context(PrintStream out) {
+        labs = labs == null ? Course.of(course.repository()) : labs;
+        return new LearnerContext(course.repository(), labs, course.progress(), Terminal.into(out));
     }
 
     private String printed(Consumer<LearnerContext> command) {
         var out = new ByteArrayOutputStream();
-        command.accept(LearnerContext.at(course.repository(), Terminal.into(new PrintStream(out, true, UTF_8))));
+        command.accept(context(new PrintStream(out, true, UTF_8)));
         return out.toString(UTF_8);
     }
 
