@@ -3,7 +3,7 @@ kind: A day for developers
 minutes: 390
 parts:
   - title: Kafka in three pictures
-    slides: [developers demo, common log..replicas, common setup]
+    slides: [developers demo, common log..replicas, common setup, developers choose-route]
   - title: Keys and groups
     slides: [common bookmark, 07 idle-consumer, developers ask-member..ask-key, 10 wrong-order]
   - break: 5

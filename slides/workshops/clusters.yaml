@@ -3,7 +3,7 @@ kind: Half a day
 minutes: 240
 parts:
   - title: Kafka in three pictures
-    slides: [common demo-cluster..setup]
+    slides: [common demo-cluster..setup, common choose-route]
   - title: When is a record safe?
     slides: [13 title..console]
   - title: Decide what is committed

@@ -3,7 +3,7 @@ kind: The first day
 minutes: 390
 parts:
   - title: Kafka in three pictures
-    slides: [common demo, common log..setup]
+    slides: [common demo, common log..setup, common choose-route]
   - title: Read a broker's file
     slides: [02 title..step-1b, 02 solution-1]
   - break: 15

@@ -3,7 +3,7 @@ kind: The second day
 minutes: 390
 parts:
   - title: Kafka in three pictures
-    slides: [common demo-cluster..replicas]
+    slides: [common demo-cluster..replicas, common choose-route]
   - title: Decide what is committed
     slides: [13 title..step-1, 13 solution-1]
   - break: 15

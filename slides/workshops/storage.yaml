@@ -3,7 +3,7 @@ kind: Half a day
 minutes: 240
 parts:
   - title: Kafka in three pictures
-    slides: [common demo, common log..setup]
+    slides: [common demo, common log..setup, common choose-route]
   - title: Read a broker's file
     slides: [02 title..step-1b, 02 solution-1]
   - break: 15

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("On the full days")
+@DisplayName("In the workshops")
 class WorkshopDaysTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Pattern EXERCISE = Pattern.compile("chapter (\\d\\d), \"(.+?)\"");
@@ -44,6 +45,19 @@ class WorkshopDaysTest {
             assertThat(workshop.startOf(i).getMinute() % 5).isZero();
             assertThat(workshop.startOf(i).plusMinutes(workshop.roundedMinutesOf(i))).isEqualTo(workshop.startOf(i + 1));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"storage, short", "clusters, short", "day-1, short", "day-2, short", "applications, applications",
+        "operations, operations"})
+    @DisplayName("a class on the large broker chooses its own route before it starts a lab, so that it isn't told to leave")
+    void route(String day, String route) {
+        var beforeFirstLab = Workshop.read(ROOT, day, new Problems()).orElseThrow().slides().stream()
+            .takeWhile(slide -> !slide.id().startsWith("step-") && !slide.source().contains("./lab start"))
+            .map(slide -> slide.source().replaceFirst("(?s)\\[\\.notes].*", ""));
+
+        assertThat(beforeFirstLab).filteredOn(shown -> shown.contains("--route")).singleElement().asString()
+            .contains("`./lab --route " + route + "`");
     }
 
     @Test
