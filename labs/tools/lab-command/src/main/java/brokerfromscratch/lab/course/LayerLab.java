@@ -62,7 +62,7 @@ public final class LayerLab extends CourseLab {
             var changed = layer.sources().stream().filter(source -> names.contains(source.file()))
                 .flatMap(source -> source.regions().stream()).map(LessonRegion::step)
                 .collect(Collectors.partitioningBy(before::contains, Collectors.toSet()));
-            context.progress().given(lab(), changed.get(true), changed.get(false));
+            new Backup(saved, sourceRoot()).guard(() -> context.progress().given(lab(), changed.get(true), changed.get(false)));
             context.terminal().say("These files now contain the finished code for the steps before step %d: %s", step,
                 names.stream().map(StarterFiles::simple).collect(Collectors.joining(", ")));
             saved.ifPresent(folder -> context.terminal().say("Your previous versions are saved in %s",

@@ -190,13 +190,13 @@ public final class OwnBrokerProject {
             throw new LabException("a file was saved while this command ran, so it has changed nothing. Run it again");
         }
         var removed = old.keySet().stream().filter(path -> !files.containsKey(path)).toList();
-        changeOrUndo(removed, changed, () -> recording.save(copy));
+        new Backup(copy, sources).guard(() -> changeOrUndo(removed, changed, () -> recording.save(copy)));
         return copy;
     }
 
     /** Deletes and writes files, by their paths, and records that. After a failure, code and record are as they were. */
     void changeOrUndo(List<String> removed, Map<String, byte[]> changed, RecordFile.Change recording) throws IOException {
-        var files = new FileUndo();
+        var files = new FileUndo(Files::write);
         try {
             // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
             for (var path : removed) {

@@ -37,7 +37,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
     public Optional<Path> restore(List<String> names, Path folder) throws IOException {
         var saved = names.stream().allMatch(this::isMissing) ? Optional.<Path>empty()
             : Optional.of(save(root(), names.stream().filter(name -> !isMissing(name)).toList(), folder));
-        write(names);
+        new Backup(saved, root()).guard(() -> write(names));
         return saved;
     }
 

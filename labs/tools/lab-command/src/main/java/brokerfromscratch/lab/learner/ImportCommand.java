@@ -190,8 +190,8 @@ public final class ImportCommand extends LearnerCommand {
             if (edition != null && lab.exists() && lab.hasSolution() && edition < lab.file().edition()) {
                 var here = lab.starters();
                 var saved = here.restore(here.changed(), lab.aside(edition));
-                context.progress().newEdition(lab.file());
                 sayNewEdition(lab, saved, context);
+                context.progress().newEdition(lab.file());
             }
         }
     }

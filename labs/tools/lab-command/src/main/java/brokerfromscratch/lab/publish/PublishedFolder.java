@@ -7,6 +7,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Backup;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -100,14 +101,20 @@ final class PublishedFolder {
         var outdated = outdated(places, files);
         var sources = outdated.stream().filter(name -> MarkedLayer.isSource(root.resolve(name))).toList();
         var saved = sources.isEmpty() ? Optional.<Path>empty() : Optional.of(StarterFiles.save(root, sources, aside));
-        for (var name : outdated) {
+        new Backup(saved, root).guard(() -> {
+            delete(outdated);
+            for (var file : files.entrySet()) {
+                write(file.getKey(), file.getValue());
+            }
+        });
+        return saved;
+    }
+
+    private void delete(Collection<String> names) throws IOException {
+        for (var name : names) {
             Files.delete(root.resolve(name));
             hashes.remove(name);
         }
-        for (var file : files.entrySet()) {
-            write(file.getKey(), file.getValue());
-        }
-        return saved;
     }
 
     /** Writes a file about which the README claims nothing. Returns false if the learner has their own, which stays. */
@@ -129,10 +136,7 @@ final class PublishedFolder {
             }
         }
         var saved = names.isEmpty() ? Optional.<Path>empty() : Optional.of(StarterFiles.save(root, names, aside));
-        for (var name : names) {
-            Files.delete(root.resolve(name));
-            hashes.remove(name);
-        }
+        new Backup(saved, root).guard(() -> delete(names));
         return saved;
     }
 

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.tasks;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.course.Backup;
 import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.LabStart;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -80,8 +81,10 @@ public final class TaskStart {
         }
         var after = project.with(move.files(), passed.asRecord().at(target, project.record().release()));
         var copy = lab.shared().write(project, move.files(), lab, saved -> saveRecord(after, move, saved));
-        new CarriedProgress(context).save();
-        new LabStart(lab, context).begin();
+        new Backup(copy, lab.sourceRoot()).guard(() -> {
+            new CarriedProgress(context).save();
+            new LabStart(lab, context).begin();
+        });
         text.sayWhatHappened(move, returned, copy, plan.restores());
         text.sayWhatIsElsewhere(elsewhere.stream().filter(target::includes).toList());
         text.sayWhatToWrite();

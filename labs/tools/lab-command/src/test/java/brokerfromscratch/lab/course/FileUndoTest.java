@@ -2,17 +2,19 @@ package brokerfromscratch.lab.course;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Undoing a step")
 class FileUndoTest {
-    private final FileUndo files = new FileUndo();
+    private final FileUndo files = new FileUndo(Files::write);
 
     @TempDir
     private Path folder;
@@ -41,6 +43,23 @@ class FileUndoTest {
         files.undo();
 
         assertThat(file).usingCharset(UTF_8).hasContent("just typed");
+    }
+
+    @Test
+    @DisplayName("restores a file that a full disk has cut short")
+    void fullDisk() throws IOException {
+        var file = saved("Topics.java", "mine");
+        var almostFull = new FileUndo((path, content) -> {
+            Files.write(path, Arrays.copyOf(content, Math.min(content.length, 6)));
+            if (content.length > 6) {
+                throw new IOException("No space left on device");
+            }
+        });
+
+        assertThatIOException().isThrownBy(() -> almostFull.write(file, "ours and mine".getBytes(UTF_8)));
+        almostFull.undo();
+
+        assertThat(file).usingCharset(UTF_8).hasContent("mine");
     }
 
     private Path saved(String name, String text) throws IOException {

@@ -100,7 +100,7 @@ class MishapsTest {
         assertThatThrownBy(() -> shared.write(before, lab.oursAfter().files(), lab, copy -> {
             shared.save(before.record().at(new Stop(32, 1), before.record().release()));
             throw new LabException("progress.json is open");
-        })).hasMessage("progress.json is open");
+        })).hasMessageStartingWith("progress.json is open").hasMessageContaining(lab.aside().toString());
 
         assertThat(shared.read().files()).isEqualTo(before.files());
         assertThat(shared.record()).isEqualTo(before.record());

@@ -3,12 +3,17 @@ package brokerfromscratch.lab.learner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.InstanceOfAssertFactories.PATH;
 
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.StarterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -96,6 +101,21 @@ class ResetTest {
         assertThatThrownBy(() -> course.say(new ResetCommand(), "02", "Segmet.java")).isInstanceOf(WrongUse.class)
             .hasMessageContaining("Segment.java");
         assertThat(course.text()).contains("= 42");
+    }
+
+    @Test
+    @DisplayName("that fails halfway names the copy which has the learner's work")
+    void halfway() throws Exception {
+        course.replace("int size;", "int size = 42;");
+        course.write("labs/02-segments/src/main/java/notes", "a file where a folder has to go");
+        var starters = new StarterFiles(course.lab(), Map.of(SmallCourse.FILE, given, "notes/Second.java", ""));
+
+        var failure = catchThrowable(() -> starters.restore(List.of(SmallCourse.FILE, "notes/Second.java")));
+
+        assertThat(course.text()).isEqualTo(given);
+        assertThat(kept()).singleElement(PATH).content(UTF_8).contains("int size = 42;");
+        assertThat(failure).isInstanceOf(LabException.class)
+            .hasMessageContainingAll("notes", kept().get(0).getParent().getParent().getParent().toString());
     }
 
     private List<Path> kept() throws IOException {
