@@ -46,13 +46,17 @@ final class SkipUntilReached implements ExecutionCondition {
      * @param position the text of {@code position.yaml}. After a merge in Git it can have two steps, and the later one counts
      */
     static Optional<String> reasonToSkip(String needed, String position, Map<String, String> environment, String testsOrNull) {
-        var pace = PACE.matcher(position).results().map(found -> found.group(1)).reduce((first, last) -> last);
-        if (environment.containsKey("CI") || testsOrNull != null || !pace.equals(Optional.of("tasks"))) {
+        if (environment.containsKey("CI") || testsOrNull != null || !isTaskByTask(position)) {
             return Optional.empty();
         }
         return STEP.matcher(position).results().map(found -> found.group(1)).max(String::compareTo)
             .filter(reached -> reached.compareTo(needed) < 0)
             .map(reached -> "it needs step %s, and your project is at step %s".formatted(needed, reached));
+    }
+
+    static boolean isTaskByTask(String position) {
+        var pace = PACE.matcher(position).results().map(found -> found.group(1)).reduce((first, last) -> last);
+        return pace.equals(Optional.of("tasks"));
     }
 
     /** A moment needs the last step of its lab. */
@@ -65,7 +69,7 @@ final class SkipUntilReached implements ExecutionCondition {
     }
 
     /** Returns the file's ASCII text, also if an editor has saved it as UTF-16. Without the file, every check runs. */
-    private static String positionOf(Class<?> checks) {
+    static String positionOf(Class<?> checks) {
         try {
             var classes = Path.of(checks.getProtectionDomain().getCodeSource().getLocation().toURI());
             return Files.readString(classes.resolve(POSITION), ISO_8859_1).replaceAll("[^\\p{Print}\\s]", "");
