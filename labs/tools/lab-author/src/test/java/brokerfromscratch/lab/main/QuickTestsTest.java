@@ -12,6 +12,7 @@ import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -153,6 +155,41 @@ class QuickTestsTest {
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.compileError().get(0)).contains("Replication.java:");
         assertThat(report.of(ACCEPTED).kind()).isEqualTo(Kind.CANNOT_RUN);
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @CsvSource({"tasks, 37.1, true", "tasks, 36.3, false", "lines, 37.1, false"})
+    @DisplayName("says that a renamed method wasn't tested, if the project has reached it task by task")
+    void renamed(String pace, String step, boolean isSaid) throws IOException {
+        var program = new TreeMap<>(OURS.programAfter(37, 1));
+        program.replaceAll((path, text) -> text.replace("onRefused", "refused"));
+        program.put(ProjectRecord.PATH, "release: 17\npace: %s\nstep: \"%s\"\n".formatted(pace, step));
+
+        var report = tests.ofTasks(write(program), List.of(REFUSED));
+
+        assertThat(report.exitCode()).isEqualTo(3);
+        assertThat(report.lines().get(0))
+            .startsWith(isSaid ? "skipped Replication.onRefused wasn't tested, because this method is missing" : "No test could");
+        assertThat(report.lines()).noneMatch(line -> line.contains("not reached"));
+    }
+
+    @ParameterizedTest(name = "{1} in {0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        Replication | static int seen; void count() { seen++; }                                      | true
+        Replication | static final Object seen = new java.util.concurrent.atomic.AtomicLong(0);      | true
+        Peer        | static final java.util.List<Long> seen = new java.util.ArrayList<>();          | true
+        Replication | static int seen = 3; int negative() { return -seen; }                          | false
+        Topics      | static int seen; void count() { seen++; }                                      | false
+        """)
+    @DisplayName("names a static field below a failure's story, unless it never changes or belongs to another task")
+    void staticField(String type, String members, boolean isNamed) throws IOException {
+        var program = new TreeMap<>(with(REFUSED, Task.bodyOf("return;")));
+        program.compute("ownbroker/" + type + ".java", (path, text) -> text.replaceFirst("}\\s*$", members + "}"));
+
+        var story = tests.ofTasks(write(program), List.of(REFUSED)).of(REFUSED).decisive().story();
+
+        assertThat(story).hasSizeGreaterThan(2);
+        assertThat(story.get(story.size() - 1).matches(".*static field `seen`.*" + type + ".java:\\d+.")).isEqualTo(isNamed);
     }
 
     @ParameterizedTest(name = "{1}")

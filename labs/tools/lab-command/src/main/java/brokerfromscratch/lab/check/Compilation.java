@@ -66,6 +66,15 @@ public final class Compilation implements AutoCloseable {
         return compile(sourceRoots, Map.of(), classPath, output);
     }
 
+    /** The same, and adds the static fields that can change to a list. */
+    public List<Diagnostic<? extends JavaFileObject>> compile(Path sourceRoot, List<Path> classPath, Path output,
+            List<UnrepeatableCode.Place> staticFields) {
+        return compile(List.of(sourceRoot), Map.of(), classPath, output, (task, elements) -> {
+            UnrepeatableCode.in(task, elements).stream().filter(UnrepeatableCode.Place::isStaticField).forEach(staticFields::add);
+            return Optional.empty();
+        }).errors();
+    }
+
     /** @param texts are compiled instead of the files with these names, which need not exist */
     public List<Diagnostic<? extends JavaFileObject>> compile(List<Path> sourceRoots, Map<Path, String> texts,
             List<Path> classPath, Path output) {

@@ -1,41 +1,53 @@
 package brokerfromscratch.lab.check;
 
+import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 
 /**
  * Finds code that can give another result in each run: static fields that change, the system clock, and random numbers without a
- * seed. It is not wrong by itself, so {@link ClassRun} names it only if a failure fits it.
+ * seed. It is not wrong by itself, so it is named only after a failure.
  */
-final class UnrepeatableCode extends TreePathScanner<Void, Void> {
+public final class UnrepeatableCode extends TreePathScanner<Void, Void> {
     private static final Pattern CLOCK = Pattern.compile(
         "java\\.lang\\.System\\.(currentTimeMillis|nanoTime)\\(.*|java\\.time\\.\\w+\\.(now\\(\\)|system.*)");
     private static final Pattern RANDOM = Pattern.compile("java\\.lang\\.Math\\.random\\(.*|java\\.util\\.UUID\\.randomUUID\\(.*"
         + "|java\\.util\\.concurrent\\.ThreadLocalRandom\\.current\\(.*|java\\.util\\.Collections\\.shuffle\\([^,]*"
         + "|java\\.util\\.(Random\\.Random|SplittableRandom\\.SplittableRandom)\\(\\)"
         + "|java\\.security\\.SecureRandom\\.SecureRandom\\(.*");
+    private static final Pattern UNCHANGEABLE = Pattern.compile("[a-z]+|(\\w+\\.)*(String|Pattern)");
 
     /** @param file the name of the source file */
-    record Place(String file, boolean isStaticField, String inWords) {}
+    public record Place(String file, boolean isStaticField, String inWords) implements Serializable {}
 
     private final Trees trees;
     private final List<Place> found = new ArrayList<>();
+    private final Map<Place, Element> constantUnlessAssigned = new HashMap<>();
+    private final Set<Element> assigned = new HashSet<>();
 
     private UnrepeatableCode(Trees trees) {
         this.trees = trees;
@@ -51,7 +63,20 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
                 scanner.scan(path, null);
             }
         }
+        scanner.constantUnlessAssigned.values().removeAll(scanner.assigned);
+        scanner.found.removeAll(scanner.constantUnlessAssigned.keySet());
         return scanner.found;
+    }
+
+    @Override
+    public Void scan(Tree tree, Void none) {
+        var target = tree instanceof AssignmentTree plain ? plain.getVariable()
+            : tree instanceof CompoundAssignmentTree compound ? compound.getVariable()
+            : tree instanceof UnaryTree unary && unary.getKind().name().endsWith("CREMENT") ? unary.getExpression() : null;
+        if (target != null) {
+            assigned.add(trees.getElement(new TreePath(getCurrentPath(), target)));
+        }
+        return super.scan(tree, none);
     }
 
     @Override
@@ -61,6 +86,9 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
                 && !isEnumConstant(variable, owner)
                 && (!modifiers.contains(Modifier.FINAL) || isEmpty(variable.getInitializer()))) {
             add(variable, "the static field `" + variable.getName() + "` keeps its value from one check to the next");
+            if (UNCHANGEABLE.matcher(String.valueOf(variable.getType())).matches()) {
+                constantUnlessAssigned.put(found.get(found.size() - 1), trees.getElement(getCurrentPath()));
+            }
         }
         return super.visitVariable(variable, none);
     }
@@ -71,10 +99,12 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
             && owner.getSimpleName().contentEquals(created.getIdentifier().toString());
     }
 
-    /** True for {@code new HashMap<>()} and {@code new int[3]}, but not for constants. */
+    /** True for {@code new HashMap<>()}, {@code new int[3]} and {@code new AtomicLong(0)}, but not for constants. */
     private static boolean isEmpty(ExpressionTree value) {
-        return value instanceof NewArrayTree array && array.getInitializers() == null
-            || value instanceof NewClassTree created && created.getArguments().isEmpty();
+        if (value instanceof NewClassTree created) {
+            return created.getArguments().isEmpty() || created.getIdentifier().toString().contains("Atomic");
+        }
+        return value instanceof NewArrayTree array && array.getInitializers() == null;
     }
 
     private CompilationUnitTree unit() {

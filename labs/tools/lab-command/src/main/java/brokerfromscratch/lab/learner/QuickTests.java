@@ -58,7 +58,8 @@ final class QuickTests implements AutoCloseable {
         if (passed.project().files().equals(lab.shared().read().files())) {
             passed.note(report);                    // otherwise, the compiler may have seen either version
         }
-        var isShown = report.compiles() ? report.exitCode() != NotJudged.EXIT_CODE : context.hasPace(Pace.TASKS);
+        var hasNews = report.exitCode() != NotJudged.EXIT_CODE || report.hasUntested();
+        var isShown = report.compiles() ? hasNews : context.hasPace(Pace.TASKS);
         return isShown ? new QuickResult(report, choice.leftBehind()) : QuickResult.NONE;
     }
 

@@ -1,10 +1,14 @@
 package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.check.RunnerMessage;
+import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import java.util.List;
 
 /** The messages that only the process of the quick tests sends. */
 interface RulesMessage extends RunnerMessage {
+    /** @param staticFields those that can carry a value from one test to the next */
+    record Compiled(List<Place> staticFields) implements RulesMessage {}
+
     /** The quick tests that exist, in order. */
     record Found(List<QuickTest> tests) implements RulesMessage {}
 

@@ -10,6 +10,7 @@ import brokerfromscratch.lab.check.RunFiles;
 import brokerfromscratch.lab.check.RunnerMessage;
 import brokerfromscratch.lab.check.RunnerProcess;
 import brokerfromscratch.lab.check.TemporaryFiles;
+import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.rules.QuickTest.Result;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,6 +37,7 @@ final class RulesProcess implements AutoCloseable {
     private RunnerProcess runner;                   // null until one is needed
     private List<Path> program = List.of();
     private RunFiles programFiles = new RunFiles();
+    private List<Place> staticFields = List.of();
 
     RulesProcess(Repository repository, LabClassPath classPath, Path testSources, Path work) {
         this.repository = repository;
@@ -53,7 +55,13 @@ final class RulesProcess implements AutoCloseable {
             runner.requireFairRun();
             return Optional.of(stopped.problem());
         }
+        staticFields = ((RulesMessage.Compiled) answer).staticFields();
         return Optional.empty();
+    }
+
+    /** Returns the static fields that can change, in the sources that were compiled last. */
+    List<Place> staticFields() {
+        return staticFields;
     }
 
     /** Chooses the classes for the next tests, and returns all tests. */

@@ -31,6 +31,10 @@ public record RulesReport(Optional<Problem> problem, List<Verdict> verdicts) {
         return verdicts.stream().anyMatch(verdict -> verdict.kind() == kind);
     }
 
+    public boolean hasUntested() {
+        return verdicts.stream().anyMatch(Verdict::isUntested);
+    }
+
     /** @param task one of those that were tested */
     public Verdict of(Piece task) {
         return verdicts.stream().filter(verdict -> verdict.task() != null && verdict.task().id().equals(task.id())).findFirst()
@@ -51,7 +55,7 @@ public record RulesReport(Optional<Problem> problem, List<Verdict> verdicts) {
             return Stream.concat(Stream.of(problem.get().heading()), problem.get().details().stream()).toList();
         }
         var skipped = tests(Kind.CANNOT_RUN);
-        if (exitCode() == NotJudged.EXIT_CODE) {
+        if (exitCode() == NotJudged.EXIT_CODE && !hasUntested()) {
             return skipped.isEmpty() ? List.of("There is no quick test for this.")
                 : List.of("No test could run: the first one " + needOf(skipped) + ", as written in the guided way.",
                     "If you use your own design, leave out --rules.");
@@ -64,11 +68,14 @@ public record RulesReport(Optional<Problem> problem, List<Verdict> verdicts) {
                 verdict.decisive().story().forEach(line -> lines.add(INDENT + line));
             }
         }
-        var later = verdicts.stream().filter(verdict -> verdict.task() != null && verdict.kind() == Kind.CANNOT_RUN).toList();
+        var later = verdicts.stream().filter(verdict -> verdict.task() != null && !hasOwnLine(verdict)).toList();
         if (!later.isEmpty()) {
             lines.add(later.stream().map(Verdict::title).collect(Collectors.joining(", ", "later   ", "")));
         }
         lines.add(summary(skipped));
+        if (hasUntested()) {
+            lines.add("The quick tests know only our names and parameters.");
+        }
         return lines;
     }
 
@@ -84,14 +91,17 @@ public record RulesReport(Optional<Problem> problem, List<Verdict> verdicts) {
         var isRepetition = verdict.task() == null && verdict.kind() == Kind.NEEDS_TASK
             && verdicts.stream().filter(other -> other.kind() == Kind.OPEN)
                 .anyMatch(other -> other.decisive().stub() == verdict.decisive().stub());
-        return verdict.kind() != Kind.CANNOT_RUN && !isRepetition;
+        return verdict.kind() == Kind.CANNOT_RUN ? verdict.isUntested() : !isRepetition;
     }
 
     private String summary(List<Verdict.Test> skipped) {
         var waiting = tests(Kind.OPEN).size() + tests(Kind.NEEDS_TASK).size();
+        var missing = verdicts.stream().filter(Verdict::isUntested).map(verdict -> verdict.decisive().story().get(0)).toList();
+        var later = skipped.stream().filter(test -> !missing.contains(needOf(List.of(test)))).toList();
         return tests(Kind.PASSED).size() + " passed, " + tests(Kind.FAILED).size() + " failed"
             + (waiting == 0 ? "" : ", " + waiting + " waiting for your code")
-            + (skipped.isEmpty() ? "" : ", " + skipped.size() + " not reached yet. The next one " + needOf(skipped)) + ".";
+            + (missing.isEmpty() ? "" : ", " + (skipped.size() - later.size()) + " skipped")
+            + (later.isEmpty() ? "" : ", " + later.size() + " not reached yet. The next one " + needOf(later)) + ".";
     }
 
     private static String needOf(List<Verdict.Test> skipped) {

@@ -4,7 +4,7 @@ import java.io.Serializable;
 
 /** What the process of the quick tests is asked to do. Paths are absolute, and class paths are joined as for {@code java}. */
 sealed interface RulesRequest extends Serializable {
-    /** The answer is {@code Ready}, or {@code Stopped} with an error whose file is relative to {@code shownFrom}. */
+    /** The answer is {@code Compiled}, or {@code Stopped} with an error whose file is relative to {@code shownFrom}. */
     record Compile(String sources, String classPath, String output, String shownFrom) implements RulesRequest {}
 
     /** Loads the compiled tests. There is no answer, so JUnit can start while the program is being compiled. */

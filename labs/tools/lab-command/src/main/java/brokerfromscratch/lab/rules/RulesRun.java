@@ -8,9 +8,11 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabClassPath;
 import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.TemporaryFiles;
+import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.rules.QuickTest.Ending;
 import brokerfromscratch.lab.rules.Verdict.Kind;
 import java.io.IOException;
@@ -112,6 +114,7 @@ public final class RulesRun implements AutoCloseable {
         for (var test : all.stream().filter(isOfPrintedCode).toList()) {
             verdicts.add(new Verdict(null, test.title(), List.of(run(test, null))));
         }
+        var record = ProjectRecord.in(sources).filter(ProjectRecord::bindsStep);
         for (var task : tasks) {
             var tests = new ArrayList<Verdict.Test>();
             for (var test : all.stream().filter(each -> each.tags().contains(task.id())).toList()) {
@@ -120,7 +123,8 @@ public final class RulesRun implements AutoCloseable {
                     break;                          // its other tests would probably reach the same endless loop
                 }
             }
-            verdicts.add(new Verdict(task, Verdict.titleOf(task), tests));
+            verdicts.add(new Verdict(task, Verdict.titleOf(task), tests,
+                record.filter(each -> each.step().includes(task)).isPresent()));
         }
         return new RulesReport(problem, verdicts);
     }
@@ -135,8 +139,19 @@ public final class RulesRun implements AutoCloseable {
             var kind = isSame(stub.get(), taskOrNull) ? Kind.OPEN : Kind.NEEDS_TASK;
             return new Verdict.Test(test.title(), kind, List.of(placeOf(stub.get())), stub.get());
         }
-        var kind = result.ending() == Ending.ABORTED ? Kind.CANNOT_RUN : Kind.FAILED;
-        return new Verdict.Test(test.title(), kind, result.story(), null);
+        if (result.ending() == Ending.ABORTED) {
+            return new Verdict.Test(test.title(), Kind.CANNOT_RUN, result.story(), null);
+        }
+        return new Verdict.Test(test.title(), Kind.FAILED, Stream.concat(result.story().stream(), notesOn(taskOrNull)).toList(),
+            null);
+    }
+
+    /** The tests share the learner's classes, so a story can't explain what a static field has kept from an earlier one. */
+    private Stream<String> notesOn(Piece taskOrNull) {
+        Predicate<Place> isOfOtherTask = field -> taskOrNull != null && !taskOrNull.file().equals(field.file())
+            && pieces.get().tasks().stream().anyMatch(other -> other.file().equals(field.file()));
+        return process.staticFields().stream().filter(isOfOtherTask.negate())
+            .map(field -> "A possible cause: " + field.inWords().replace("one check", "one test"));
     }
 
     /** Two tasks may have methods of the same name, so the test's own task comes first. */

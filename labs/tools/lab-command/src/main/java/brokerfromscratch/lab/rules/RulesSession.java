@@ -8,12 +8,14 @@ import brokerfromscratch.lab.check.LearnerStackTrace;
 import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.Runner;
 import brokerfromscratch.lab.check.RunnerMessage;
+import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.rules.QuickTest.Ending;
 import brokerfromscratch.lab.rules.QuickTest.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,9 +78,10 @@ final class RulesSession {
     }
 
     private RunnerMessage compile(RulesRequest.Compile request) {
-        var errors = compilation.compile(List.of(Path.of(request.sources())), Runner.paths(request.classPath()),
-            Path.of(request.output()));
-        return errors.isEmpty() ? new RunnerMessage.Ready() : new RunnerMessage.Stopped(
+        var staticFields = new ArrayList<Place>();
+        var errors = compilation.compile(Path.of(request.sources()), Runner.paths(request.classPath()), Path.of(request.output()),
+            staticFields);
+        return errors.isEmpty() ? new RulesMessage.Compiled(staticFields) : new RunnerMessage.Stopped(
             CompileError.asProblem(Problem.Kind.DOES_NOT_COMPILE, errors, Path.of(request.shownFrom())));
     }
 

@@ -6,11 +6,16 @@ import java.util.List;
 /**
  * The result of one task's quick tests, or of one test of printed code.
  *
- * @param task  null for a test of printed code
- * @param title the task's method, such as {@code Election.voteFor}, or the test's name
- * @param tests in the order in which they ran; empty if the project doesn't compile, or the task has no test
+ * @param task      null for a test of printed code
+ * @param title     the task's method, such as {@code Election.voteFor}, or the test's name
+ * @param tests     in the order in which they ran; empty if the project doesn't compile, or the task has no test
+ * @param isReached true if the project goes task by task, and has been given this task
  */
-public record Verdict(Piece task, String title, List<Test> tests) {
+public record Verdict(Piece task, String title, List<Test> tests, boolean isReached) {
+    public Verdict(Piece task, String title, List<Test> tests) {
+        this(task, title, tests, false);
+    }
+
     /** If the tests of a task end differently, the first of these kinds counts. */
     public enum Kind {
         FAILED,
@@ -37,6 +42,17 @@ public record Verdict(Piece task, String title, List<Test> tests) {
         return decisive().kind();
     }
 
+    /** Returns true if the tests should have run, but lack a member of ours, which the learner has probably renamed. */
+    public boolean isUntested() {
+        return isReached && !tests.isEmpty() && kind() == Kind.CANNOT_RUN;
+    }
+
+    /** Continues a sentence that begins with the title. */
+    public String whyUntested() {
+        var missing = decisive().story().get(0).replaceFirst("^needs ", "");
+        return " wasn't tested, because " + (missing.equals(title) ? "this method" : missing) + " is missing";
+    }
+
     /** Returns the first test whose result is also the task's. */
     public Test decisive() {
         return tests.stream().reduce((first, other) -> other.kind().compareTo(first.kind()) < 0 ? other : first)
@@ -53,7 +69,7 @@ public record Verdict(Piece task, String title, List<Test> tests) {
             case OPEN -> "open    " + title + " is not written yet: " + test.story().get(0);
             case NEEDS_TASK -> "waits   " + title + (task == null ? ":" : "") + " needs " + titleOf(test.stub()) + " first: "
                 + test.story().get(0);
-            case CANNOT_RUN -> "later   " + title;
+            case CANNOT_RUN -> isUntested() ? "skipped " + title + whyUntested() : "later   " + title;
         };
     }
 }

@@ -100,7 +100,7 @@ public record TaskScreen(Findings found, Window window) {
             case FAILED -> "FAILED  ";
             case OPEN -> "open    ";
             case NEEDS_TASK -> "waits   ";
-            case CANNOT_RUN -> "...     ";
+            case CANNOT_RUN -> verdict.isUntested() ? "skipped " : "...     ";
         } + verdict.title();
     }
 
@@ -111,7 +111,8 @@ public record TaskScreen(Findings found, Window window) {
             case FAILED -> isLeftBehind ? NOT_COUNTING : ": " + test.title();
             case OPEN -> " is not written yet: " + test.story().get(0).replaceFirst(".*[/\\\\]", "");
             case NEEDS_TASK -> isLeftBehind ? NOT_COUNTING : " needs " + Verdict.titleOf(test.stub()) + " first";
-            case PASSED, CANNOT_RUN -> "";
+            case CANNOT_RUN -> verdict.isUntested() ? verdict.whyUntested() : "";
+            case PASSED -> "";
         };
     }
 

@@ -97,6 +97,11 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
         return reached().filter(task -> project.state(task) == TaskState.READERS && !hasPassed(task)).toList();
     }
 
+    /** Returns the learner's tasks that haven't passed, and whose method they have renamed or removed. */
+    List<Piece> missing() {
+        return reached().filter(task -> project.state(task) == TaskState.ABSENT && isTheirs(task) && !hasPassed(task)).toList();
+    }
+
     private Stream<Piece> reached() {
         return project.tasks().stream().filter(project.position().step()::includes);
     }

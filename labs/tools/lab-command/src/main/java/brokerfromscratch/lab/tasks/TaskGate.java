@@ -35,7 +35,9 @@ record TaskGate(LearnerContext context, Stop here) {
             test(passed);
         }
         var pending = Passed.of(context).pending();
-        if (!pending.isEmpty()) {
+        if (pending.isEmpty()) {
+            sayMissing(passed, here::equals);
+        } else {
             sayHowToGoOn(pending);
         }
         return pending.isEmpty();
@@ -58,6 +60,7 @@ record TaskGate(LearnerContext context, Stop here) {
     /** Runs the quick tests that these steps' answers haven't passed yet, so that the right ones count. */
     void testGreen(Predicate<Stop> isGreen) throws IOException {
         var passed = Passed.of(context);
+        sayMissing(passed, isGreen);
         var tasks = passed.unproven().stream().filter(task -> isGreen.test(Stop.of(task))).toList();
         if (tasks.isEmpty()) {
             return;
@@ -83,6 +86,12 @@ record TaskGate(LearnerContext context, Stop here) {
             say("You can go on, but %s doesn't count yet, because it fails the quick test%n  \"%s\": %s",
                 Verdict.titleOf(task), report.of(task).decisive().title(), quickTestsOf(task));
         }
+    }
+
+    /** A green step settles a task even if its method was renamed, and then no quick test has run. */
+    private void sayMissing(Passed passed, Predicate<Stop> which) {
+        passed.missing().stream().filter(task -> which.test(Stop.of(task))).map(Verdict::titleOf)
+            .forEach(title -> say("%s is missing, so it wasn't tested. The quick tests know only our names.", title));
     }
 
     private void sayHowToGoOn(List<Piece> pending) {
