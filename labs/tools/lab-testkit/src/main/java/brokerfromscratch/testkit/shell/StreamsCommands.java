@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
@@ -35,8 +35,8 @@ public final class StreamsCommands {
         StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L,
         "windowstore.changelog.additional.retention.ms", Duration.ofDays(36_500).toMillis(),        // for made-up timestamps
         "session.timeout.ms", 10_000);                  // an instance that is closed stays in its group for this time
-    /** The application that each topology with internal topics has run as. It outlasts the cluster, as the topology does. */
-    private static final Map<Topology, String> APPLICATION_IDS = new WeakHashMap<>();
+    /** The store in which a left or outer join of two streams keeps the records that have no partner yet. */
+    private static final Pattern OUTER_JOIN_STORE = Pattern.compile("KSTREAM-OUTERSHARED-.*|.*-(left|outer)-shared-join.*");
 
     private StreamsCommands() {}
 
@@ -50,8 +50,8 @@ public final class StreamsCommands {
     }
 
     /**
-     * Runs a topology, and waits until it has processed its input. Without an {@code application.id}, it gets a new one. A
-     * topology with a store or a repartition topic can run again only under its first id.
+     * Runs a topology, and waits until it has processed its input. Without an {@code application.id}, it gets a new one.
+     * Each id has its own state, even if the topology has run before.
      */
     public static KafkaStreams streams(Topology topology, String... settings) {
         return Command.call(Needs.STREAMS, () -> start(topology, settings));
@@ -75,8 +75,8 @@ public final class StreamsCommands {
             Needs.STREAMS_WITH_SECOND_INSTANCE.check();
         }
         var config = new StreamsConfig(all);
-        if (topics.needsInternalTopics()) {
-            requireFirstId(topology, config.getString(StreamsConfig.APPLICATION_ID_CONFIG));
+        if (storeNames(topics.description()).stream().anyMatch(OUTER_JOIN_STORE.asMatchPredicate())) {
+            requireNoOtherApplication(topology, config.getString(StreamsConfig.APPLICATION_ID_CONFIG));
         }
         Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings"
             + (OwnBroker.isInUse() ? "" : "; see help(\"defaults\")"));
@@ -89,16 +89,15 @@ public final class StreamsCommands {
         return instance.streams();
     }
 
-    /**
-     * Kafka Streams writes the names of the internal topics into the topology, and a builder always returns the same topology.
-     * Under another id, it would restore the first application's changelogs, and write to them.
-     */
-    private static void requireFirstId(Topology topology, String id) {
-        var first = APPLICATION_IDS.computeIfAbsent(topology, any -> id);
-        if (!first.equals(id)) {
-            throw new Refusal("this topology has run as %s, so %s would share its internal topics.".formatted(first, id),
-                "To begin without state, build it again with a new StreamsBuilder.",
-                "To restart it, or for a second instance, pass \"application.id=%s\".".formatted(first));
+    /** A left or outer join of two streams keeps its stream time in its processors' supplier, which all copies share. */
+    private static void requireNoOtherApplication(Topology topology, String id) {
+        for (var other : ShellCommands.background().instances) {
+            if (other.topology() == topology && !other.hasEnded() && !other.applicationId().equals(id)) {
+                throw new Refusal(
+                    "%s is running this topology, so %s would share its join's stream time.".formatted(other.applicationId(), id),
+                    "Close that application first, or build the topology again with a new StreamsBuilder.",
+                    "For a second instance, pass \"application.id=%s\".".formatted(other.applicationId()));
+            }
         }
     }
 

@@ -44,7 +44,8 @@ final class StreamsInstance {
         this.events = events;
         try {
             var hasOwnClients = config.originals().containsKey(StreamsConfig.DEFAULT_CLIENT_SUPPLIER_CONFIG);
-            streams = new KafkaStreams(topology, config, hasOwnClients ? config.getKafkaClientSupplier() : globalTables);
+            streams = new KafkaStreams(TopologyCopy.of(topology, applicationId), config,
+                hasOwnClients ? config.getKafkaClientSupplier() : globalTables);
         } catch (NoClassDefFoundError e) {
             if (String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("rocksdb")) {
                 throw new IllegalArgumentException("RocksDB is not downloaded; use Stores.inMemoryKeyValueStore and the like");

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.streams.TopologyDescription;
-import org.apache.kafka.streams.TopologyDescription.Processor;
 import org.apache.kafka.streams.TopologyDescription.Sink;
 import org.apache.kafka.streams.TopologyDescription.Source;
 import org.apache.kafka.streams.TopologyDescription.Subtopology;
@@ -53,12 +52,6 @@ record TopologyTopics(TopologyDescription description) {
     /** Returns false if the application's group has nothing to read: there are only global tables, or unmatched patterns. */
     boolean hasInputForTasks() {
         return nodes(Source.class).anyMatch(source -> source.topicPattern() == null) || !matchingPatterns().isEmpty();
-    }
-
-    /** Returns true if it repartitions, or if its tasks have a store, which usually has a changelog. */
-    boolean needsInternalTopics() {
-        return nodes(Processor.class).anyMatch(processor -> !processor.stores().isEmpty())
-            || nodes(Sink.class).map(Sink::topic).filter(Objects::nonNull).anyMatch(INTERNAL.asMatchPredicate());
     }
 
     boolean hasPatterns() {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.JoinWindows;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 @DisplayName("streams(...) runs a topology")
@@ -107,20 +110,63 @@ class TopologiesTest {
     }
 
     @Test
-    @DisplayName("with state only under its first application.id, because it would keep that application's changelog")
+    @DisplayName("as a second application with state of its own, while the first one runs")
     void anotherId() throws Exception {
-        builder.stream("in").groupByKey().count(Materialized.as("n"));
-        streams(builder);
-        produce("in", "to", "1");
+        countWords(builder);
+        var first = streams(builder);
+        produce("in", "to");
 
-        assertThatThrownBy(() -> streams(builder, "application.id=v2"))
-            .hasMessageContainingAll("has run as app-1", "new StreamsBuilder", "\"application.id=app-1\"");
-        assertThatThrownBy(() -> streams(builder.build())).hasMessageContaining("has run as app-1");
+        var second = streams(builder.build(), "application.id=v2");
+        produce("in", "to");
 
-        var again = new StreamsBuilder();
-        again.stream("in").groupByKey().count(Materialized.as("n"));
-        stores(streams(again, "application.id=v2"));
-        assertThat(text()).contains("to = 1").doesNotContain("to = 2");
+        assertEachCounts("to = 2", first, second);
+        assertThat(records("app-1-n-changelog")).hasSize(2);
+        assertThat(records("v2-n-changelog")).hasSize(2);
+    }
+
+    @ParameterizedTest(name = "the used builder starts first: {0}")
+    @ValueSource(booleans = {true, false})
+    @DisplayName("on a new cluster, without the changelog of the application that now has its former id")
+    void newCluster(boolean usedStartsFirst) throws Exception {
+        var fresh = countWords(new StreamsBuilder());
+        streams(countWords(builder), "application.id=" + (usedStartsFirst ? "app-2" : "app-1"));
+        start();
+
+        var first = streams(usedStartsFirst ? builder : fresh);
+        produce("in", "to");
+        var second = streams(usedStartsFirst ? fresh : builder);
+
+        assertEachCounts("to = 1", first, second);
+    }
+
+    @Test
+    @DisplayName("with a left join of two streams as one application at a time, because they would share its stream time")
+    void sharedStreamTime() throws Exception {
+        var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(10));
+        builder.stream("alarms").leftJoin(builder.stream("doors"), (alarm, door) -> "door " + door, window).to("out");
+        var first = streams(builder);
+        produce("alarms", "c1", "too warm", 1_000L);
+        produce("doors", "c1", "open", 2_000L);
+        produce("doors", "c2", "open", 60_000L);
+
+        assertThatThrownBy(() -> streams(builder, "application.id=v2")).hasMessageContainingAll("app-1", "new StreamsBuilder");
+        first.close();
+        streams(builder, "application.id=v2");
+
+        assertThat(records("out")).extracting(ConsumerRecord::value).containsExactly("door open", "door open");
+    }
+
+    private static StreamsBuilder countWords(StreamsBuilder builder) {
+        builder.stream("in").groupBy((key, word) -> word).count(Materialized.as("n"));
+        return builder;
+    }
+
+    private void assertEachCounts(String count, KafkaStreams... apps) {
+        for (var app : apps) {
+            said.reset();
+            stores(app);
+            assertThat(text().lines()).containsExactly("store n", "  " + count);
+        }
     }
 
     private String text() {
