@@ -64,7 +64,7 @@ public final class StreamsCommands {
         var background = ShellCommands.background();
         var name = "app-" + (background.instances.size() + 1);
         var all = new HashMap<>(CHANGED_DEFAULTS);
-        all.putAll(FaultCommands.linked().streamsSettings(name));
+        all.putAll(FaultCommands.linked().streamsSettings(unusedId(background.instances)));
         all.put("state.dir", all.get("state.dir") + "-" + name);            // two instances cannot share one
         var topics = new TopologyTopics(topology.describe());
         if (topics.hasPatterns()) {
@@ -87,6 +87,13 @@ public final class StreamsCommands {
         background.instances.add(instance);
         background.report();
         return instance.streams();
+    }
+
+    /** Returns app-1, app-2 and so on. It skips ids that were chosen explicitly, because those already have state. */
+    private static String unusedId(List<StreamsInstance> instances) {
+        var used = instances.stream().map(StreamsInstance::applicationId).toList();
+        return Stream.iterate(instances.size() + 1, number -> number + 1).map(number -> "app-" + number)
+            .filter(id -> !used.contains(id)).findFirst().orElseThrow();
     }
 
     /** A left or outer join of two streams keeps its stream time in its processors' supplier, which all copies share. */

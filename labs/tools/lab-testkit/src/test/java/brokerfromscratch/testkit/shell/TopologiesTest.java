@@ -110,18 +110,18 @@ class TopologiesTest {
     }
 
     @Test
-    @DisplayName("as a second application with state of its own, while the first one runs")
+    @DisplayName("as a second application with an unused id and state of its own, while the first one runs")
     void anotherId() throws Exception {
         countWords(builder);
-        var first = streams(builder);
+        var first = streams(builder, "application.id=app-2");           // the default id of the second call
         produce("in", "to");
 
-        var second = streams(builder.build(), "application.id=v2");
+        var second = streams(builder.build());
         produce("in", "to");
 
         assertEachCounts("to = 2", first, second);
-        assertThat(records("app-1-n-changelog")).hasSize(2);
-        assertThat(records("v2-n-changelog")).hasSize(2);
+        assertThat(records("app-2-n-changelog")).hasSize(2);
+        assertThat(records("app-3-n-changelog")).hasSize(2);
     }
 
     @ParameterizedTest(name = "the used builder starts first: {0}")
