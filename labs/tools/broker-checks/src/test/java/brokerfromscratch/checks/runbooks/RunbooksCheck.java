@@ -13,11 +13,8 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,11 +23,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Follows the runbooks that can erase data on Apache Kafka, and compares what the users have before and after. Each
- * difference that a test expects is one that the page announces. {@code LONG-TESTS.md} has the command.
+ * difference that a test expects is one that the page announces. {@code LONG-TESTS.md} has the command. Only
+ * {@link #sameSteps} needs no Kafka, so it runs with the regular tests.
  */
-@Tag("differential")
 @Timeout(1800)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @DisplayName("The runbooks for Apache Kafka")
 class RunbooksCheck {
     private final DiskOperator disks = new DiskOperator();
@@ -52,7 +48,6 @@ class RunbooksCheck {
     }
 
     @Test
-    @Order(1)
     @DisplayName("have exactly the steps that these tests follow")
     void sameSteps() throws Exception {
         for (var operator : List.of(disks, backups)) {
@@ -65,6 +60,7 @@ class RunbooksCheck {
 
     @ParameterizedTest(name = "{0}")
     @EnumSource
+    @Tag("differential")
     @DisplayName("replace a broker's disk during a transaction, and change nothing")
     void brokerDisk(Layout layout) throws Exception {
         start(layout);
@@ -73,6 +69,7 @@ class RunbooksCheck {
 
     @ParameterizedTest(name = "{0}")
     @EnumSource
+    @Tag("differential")
     @DisplayName("replace the active controller's disk during a transaction, and change nothing")
     void controllerDisk(Layout layout) throws Exception {
         start(layout);
@@ -82,6 +79,7 @@ class RunbooksCheck {
 
     @ParameterizedTest(name = "{0}")
     @EnumSource
+    @Tag("differential")
     @DisplayName("replace the disk of the last in-sync replica, and lose only what no survivor has")
     void noLeader(Layout layout) throws Exception {
         start(layout);
@@ -116,6 +114,7 @@ class RunbooksCheck {
 
     @ParameterizedTest(name = "{0}")
     @EnumSource
+    @Tag("differential")
     @DisplayName("restore a backup's records, offsets and settings, even expired records, but not its old logins")
     void restore(Layout layout) throws Exception {
         start(layout);
@@ -146,6 +145,7 @@ class RunbooksCheck {
     }
 
     private void start(Layout layout) throws Exception {
+        sameSteps();                                            // -Pdifferential selects only the tagged tests
         System.out.println("The nodes' files are in " + folder + ", and stay there after a failure.");
         cluster = new KafkaCluster(layout, folder);
         // without retention until the first restart, so that a backup can hold expired records
