@@ -65,8 +65,18 @@ public final class WatchCommand implements Callable<Integer> {
             project = new WatchedProject(context, opening.isEmpty() ? lab : context.lab(null), command);
             next = watch(project, isChosen, opening);
         }
-        NextStep.of(context).lines().forEach(context.terminal()::say);
+        sayNextStep(project.lab(), context);
         return 0;
+    }
+
+    /** Watching another lab that isn't done ends like a red check of it. */
+    static void sayNextStep(CourseLab watched, LearnerContext context) {
+        var progress = context.progress();
+        if (progress.current().equals(Optional.of(watched.lab())) || progress.lab(watched.lab()).isFinished()) {
+            NextStep.of(context).lines().forEach(context.terminal()::say);
+        } else {
+            ProgressUpdate.sayNextStep(context, Optional.of(watched), false);
+        }
     }
 
     /** Starts the lab that the key n has led to. Task by task, it returns what that has printed. */

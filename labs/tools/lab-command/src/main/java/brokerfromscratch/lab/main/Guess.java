@@ -20,7 +20,7 @@ record Guess(String word, LearnerContext context) {
             case "read", "docs", "open", "tutorial" -> "To read the book: " + type("book");
             case "shell", "repl" -> "For a shell with a broker: " + type("jshell");
             default -> context.course().find(word).filter(CourseLab::exists).map(this::toOpen)
-                .or(() -> context.progress().current().map(context::lab).map(this::inLab)).orElse(null);
+                .or(() -> context.progress().current().flatMap(context.course()::find).map(this::inLab)).orElse(null);
         });
     }
 

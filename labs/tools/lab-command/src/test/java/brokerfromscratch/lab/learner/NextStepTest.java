@@ -124,6 +124,9 @@ class NextStepTest implements SaveJudge.Tools {
         if (course.progress().current().filter(lab -> !lab.equals(other)).isPresent()) {     // or it would be their first lab
             var said = printed(context -> new LiveProgress(context, context.lab(other), true)
                 .conclude(report(context.lab(other).check(), Status.TODO), false));
+            if (!course.progress().lab(other).isFinished()) {
+                said += printed(context -> WatchCommand.sayNextStep(context.lab(other), context));
+            }
             assertThat(commandsIn(said)).as("advice after a red check of lab " + other).isEmpty();
             assertThat(NextStep.of(context())).as("the step after a red check of lab " + other).isEqualTo(step);
         }
