@@ -1,6 +1,7 @@
 package brokerfromscratch.book;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,6 +28,11 @@ final class Paper {
         Map.entry("pdf-fontsdir", "GEM_FONTS_DIR"),
         Map.entry("rouge-style", "bw"));
 
+    /** Sets a volume once. It prints the given page numbers, and returns the ones that result. */
+    interface Pass {
+        Map<String, Integer> run(Map<String, Integer> pages) throws IOException;
+    }
+
     private final Path root;
     private final Path target;
     private final Problems problems = new Problems();
@@ -47,15 +53,29 @@ final class Paper {
         }
     }
 
-    /** Asciidoctor can't print the page of a link's target, so the thin volume is set twice: first to find its answers' pages. */
     private void make(Volume volume) throws IOException {
         var draft = target.resolve("paper/draft.pdf");
-        var pages = set(volume, Map.of(), draft);
-        if (volume == Volume.THIN && !set(volume, pages, draft).equals(pages)) {
+        if (!runPasses(volume, pages -> set(volume, pages, draft), System.out)) {
             problems.add(volume.fileName(), "the page numbers of hints and answers have moved a section to another page");
             problems.exitIfAny();
         }
         Files.move(draft, target.resolve(volume.fileName() + ".pdf"), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /**
+     * Announces and runs each pass, and returns whether the printed page numbers are right. Asciidoctor can't print the page of
+     * a link's target, so the thin volume is set twice: first to find its answers' pages.
+     */
+    static boolean runPasses(Volume volume, Pass pass, PrintStream progress) throws IOException {
+        if (volume != Volume.THIN) {
+            progress.println(Site.PROGRESS + "volume 2, pass 1 of 1");
+            pass.run(Map.of());
+            return true;
+        }
+        progress.println(Site.PROGRESS + "volume 1, pass 1 of 2");
+        var pages = pass.run(Map.of());
+        progress.println(Site.PROGRESS + "volume 1, pass 2 of 2");
+        return pass.run(pages).equals(pages);
     }
 
     /** Writes the PDF, and returns the pages of its guided ways, hints and answers. */

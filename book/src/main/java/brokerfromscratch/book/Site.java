@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /** Builds the site: {@code Site ROOT TARGET}. */
 final class Site {
-    /** {@code lab book} shows the lines that begin like this. */
-    private static final String PROGRESS = "[site] ";
+    /** {@code lab book} shows the lines that begin like this, for the site and for the PDFs. */
+    static final String PROGRESS = "[site] ";
     private static final int PAGES_PER_REPORT = 20;
 
     private final Path root;
