@@ -475,6 +475,7 @@
           book/theme/playground/tabs.js
           book/theme/playground/wins.js
           slides/theme/breaks.js
+          slides/theme/deck.js
           slides/theme/recordings.js</player.scripts>
       </properties>
       <build>

@@ -1,22 +1,38 @@
 // Slides take their pieces from chapters and from code, which change. So each slide finds the largest size at which it fits.
 
+/**
+ * @typedef {object} Presentation the part of reveal.js that this script uses
+ * @property {(event: string, listener: () => void) => void} on
+ * @property {() => boolean} isReady
+ * @property {() => HTMLElement} getCurrentSlide
+ */
+const deck = /** @type {Presentation} */ (Reflect.get(window, 'Reveal'));
+
 // An arrow takes the first marker with its id, and one in a hidden slide is not drawn. So all markers leave their slides.
 document.body.insertAdjacentHTML('afterbegin', '<svg class="picture" aria-hidden="true" style="position: absolute; height: 0"></svg>');
-document.body.firstChild.append(...document.querySelectorAll('svg.picture marker'));
+document.body.children[0].append(...document.querySelectorAll('svg.picture marker'));
 
-/** Lowers a variable of the style sheet, in percent, until `fits` returns true. */
+/**
+ * Lowers a variable of the style sheet, in percent, until `fits` returns true.
+ * @param {HTMLElement} element
+ * @param {string} variable
+ * @param {number} most
+ * @param {number} least
+ * @param {() => boolean} fits
+ */
 function shrink(element, variable, most, least, fits) {
   for (let percent = most; percent >= least; percent -= 2) {
-    element.style.setProperty(variable, percent / 100);
+    element.style.setProperty(variable, String(percent / 100));
     if (fits()) {
       return;
     }
   }
 }
 
-function fit({currentSlide: slide}) {
-  slide.style.setProperty('--fit', 1);
-  slide.style.setProperty('--fit-listings', 1.3);
+/** @param {HTMLElement} slide must be visible, because a hidden one can't be measured */
+function fit(slide) {
+  slide.style.setProperty('--fit', '1');
+  slide.style.setProperty('--fit-listings', '1.3');
   for (const listing of slide.querySelectorAll('pre')) {
     listing.classList.add('unbroken');
     shrink(listing, '--fit-width', 130, 68, () => listing.scrollWidth <= listing.clientWidth);
@@ -27,8 +43,8 @@ function fit({currentSlide: slide}) {
   shrink(slide, '--fit', 100, 66, fits);
 }
 
-Reveal.on('ready', fit);
-Reveal.on('slidechanged', fit);
-if (Reveal.isReady()) {                   // this script may load after that event
-  fit({currentSlide: Reveal.getCurrentSlide()});
+deck.on('ready', () => fit(deck.getCurrentSlide()));
+deck.on('slidechanged', () => fit(deck.getCurrentSlide()));
+if (deck.isReady()) {                     // this script may load after that event
+  fit(deck.getCurrentSlide());
 }
