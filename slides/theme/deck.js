@@ -48,3 +48,6 @@ deck.on('slidechanged', () => fit(deck.getCurrentSlide()));
 if (deck.isReady()) {                     // this script may load after that event
   fit(deck.getCurrentSlide());
 }
+
+// With ?print-pdf, all slides are visible, each on its own page.
+deck.on('pdf-ready', () => document.querySelectorAll('section').forEach(fit));

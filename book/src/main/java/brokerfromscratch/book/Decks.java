@@ -25,6 +25,7 @@ final class Decks {
         Map.entry("revealjs_controls", "false"),
         Map.entry("revealjs_slideNumber", "c/t"),
         Map.entry("revealjs_history", "true"),
+        Map.entry("revealjs_pdfseparatefragments", "false"),          // a handout has one page per slide, not one per key
         Map.entry("revealjs_plugin_zoom", "disabled"),
         Map.entry("revealjs_plugin_search", "disabled"));
 

@@ -6,6 +6,7 @@ import brokerfromscratch.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -79,6 +80,45 @@ class WorkshopPageTest {
               return slide.scrollHeight > 720 || sizes.some(size => parseFloat(size) < 24);
             }).map(slide => slide.id).join(' ')""")).as("the slides that overflow or shrink").isEqualTo("");
         assertThat(browser.texts(".task .stub")).isNotEmpty().allMatch(stub -> stub.contains("Your turn: "));
+    }
+
+    @Test
+    @DisplayName("prints one page per slide, with the same layout as on the screen")
+    void handout() {
+        var layoutOf = """
+            const layoutOf = slide => [slide.id, slide.scrollHeight, ...[...slide.querySelectorAll('h1, h2, p, pre, table')]
+              .map(part => `${getComputedStyle(part).fontSize} ${part.offsetTop}+${part.offsetHeight}`)].join(', ');
+            """;
+        browser.open(DECKS.resolve("33-own-disk-solutions.html"), "body");
+        browser.awaitText(".ready .present h1", "");
+        var onScreen = browser.run(layoutOf + "return Reveal.getSlides().map((slide, i) => (Reveal.slide(i), layoutOf(slide)))");
+
+        openHandout("33-own-disk-solutions");
+
+        assertThat(browser.runOnPaper(layoutOf + "return [...document.querySelectorAll('.pdf-page > section')].map(layoutOf)"))
+            .isEqualTo(onScreen);
+        assertThat(browser.texts(".fragment:not(.visible)")).isEmpty();
+    }
+
+    @Test
+    @DisplayName("prints a recording's stills and a challenge's first picture, but not its solution")
+    void handoutWithPlayers() {
+        openHandout("clusters");
+
+        var shown = "return [...document.querySelectorAll('%s')].map(part => part.checkVisibility())";
+        assertThat((List<?>) browser.runOnPaper(shown.formatted(".still:not(.solution *) .scene"))).isNotEmpty()
+            .allMatch(Boolean.TRUE::equals);
+        assertThat((List<?>) browser.runOnPaper(shown.formatted(".board .scene"))).isNotEmpty().allMatch(Boolean.TRUE::equals);
+        assertThat((List<?>) browser.runOnPaper(shown.formatted(".challenge .solution"))).allMatch(Boolean.FALSE::equals);
+        assertThat(browser.runOnPaper("""
+            return [...document.querySelectorAll('section')].filter(slide => slide.scrollHeight > 720)
+              .map(slide => slide.id).join(' ')""")).as("the slides that overflow").isEqualTo("");
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    private static void openHandout(String name) {
+        browser.open(DECKS.resolve(name + ".html").toUri() + "?print-pdf");
+        browser.awaitText(".pdf-page h1", "");
     }
 
     @Test

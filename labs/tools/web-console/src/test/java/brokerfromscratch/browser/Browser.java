@@ -15,10 +15,13 @@ import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.AddHasCdp;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.remote.HttpCommandExecutor;
+import org.openqa.selenium.remote.RemoteExecuteMethod;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
 /**
@@ -37,7 +40,8 @@ public final class Browser implements AutoCloseable {
             "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI");     // they only cost time
         try {
             service.start();
-            driver = new RemoteWebDriver(service.getUrl(), options, false);
+            var executor = new HttpCommandExecutor(new AddHasCdp().getAdditionalCommands(), service.getUrl());
+            driver = new RemoteWebDriver(executor, options);
         } catch (WebDriverException e) {
             service.stop();
             throw e;
@@ -107,6 +111,21 @@ public final class Browser implements AutoCloseable {
     /** Don't leave the page with this script: if the page is gone before its answer, the driver may run it again on the next. */
     public Object run(String script, Object... arguments) {
         return driver.executeScript(script, arguments);
+    }
+
+    /** Runs a script while the page has its styles for paper. */
+    public Object runOnPaper(String script) {
+        emulateMedia("print");
+        try {
+            return run(script);
+        } finally {
+            emulateMedia("");
+        }
+    }
+
+    private void emulateMedia(String media) {
+        new RemoteExecuteMethod(driver).execute(AddHasCdp.EXECUTE_CDP,
+            Map.of("cmd", "Emulation.setEmulatedMedia", "params", Map.of("media", media)));
     }
 
     /** Returns the errors of scripts and of missing files since the last call. */
