@@ -66,7 +66,7 @@ public final class Compilation implements AutoCloseable {
         return compile(sourceRoots, Map.of(), classPath, output);
     }
 
-    /** The same, and adds the static fields that can change to a list. */
+    /** @param staticFields receives each static field whose value can change */
     public List<Diagnostic<? extends JavaFileObject>> compile(Path sourceRoot, List<Path> classPath, Path output,
             List<UnrepeatableCode.Place> staticFields) {
         return compile(List.of(sourceRoot), Map.of(), classPath, output, (task, elements) -> {
