@@ -34,7 +34,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>18-SNAPSHOT</version>
+      <version>19-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
