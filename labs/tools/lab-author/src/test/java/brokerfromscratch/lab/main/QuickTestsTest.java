@@ -23,8 +23,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -43,14 +45,22 @@ class QuickTestsTest {
     private static final Pieces OURS = Pieces.read(Checkout.root().resolve("solutions/31-38-own-broker"));
     private static final Piece REFUSED = OURS.named(37, "on-refused");
     private static final Piece ACCEPTED = OURS.named(37, "on-accepted");
+    private static final AtomicLong NOW_MS = new AtomicLong();
 
     @TempDir
     private static Path folder;
     private static RulesRun tests;
+    private static volatile long gapMs;             // between two readings of the clock
 
     @BeforeAll
     static void open() throws IOException {
-        tests = new RulesRun(REPOSITORY, Course.of(REPOSITORY).lab("36").check().withWork(folder), () -> OURS);
+        tests = new RulesRun(REPOSITORY, Course.of(REPOSITORY).lab("36").check().withWork(folder), () -> OURS,
+            () -> NOW_MS.addAndGet(gapMs));
+    }
+
+    @AfterEach
+    void stopPausing() {
+        gapMs = 0;
     }
 
     @AfterAll
@@ -104,6 +114,31 @@ class QuickTestsTest {
 
         assertThatThrownBy(() -> tests.ofTasks(sources, List.of(REFUSED))).isInstanceOf(NotJudged.class)
             .hasMessageContainingAll("not judged", "Main.class", "try again");
+    }
+
+    @Test
+    @DisplayName("doesn't judge a failure after a pause, but does in the next run")
+    void failureAfterPause() throws IOException {
+        var sources = write(with(REFUSED, Task.bodyOf("return;")));
+        gapMs = 70_000;
+
+        assertThatThrownBy(() -> tests.ofTasks(sources, List.of(REFUSED))).isInstanceOf(NotJudged.class)
+            .hasMessageContaining("paused for 70 s");
+
+        gapMs = 0;
+        NOW_MS.addAndGet(70_000);
+        assertThat(tests.ofTasks(sources, List.of(REFUSED)).of(REFUSED).kind()).isEqualTo(Kind.FAILED);
+    }
+
+    @Test
+    @DisplayName("counts a pass after a pause, even beside a stub and a task that isn't reached")
+    void passAfterPause() throws IOException {
+        var sources = write(with(REFUSED, REFUSED.task().stub()));
+        gapMs = 70_000;
+
+        var report = tests.ofTasks(sources, List.of(REFUSED, ACCEPTED, OURS.named(38, "make-room")));
+
+        assertThat(report.verdicts()).extracting(Verdict::kind).containsExactly(Kind.OPEN, Kind.PASSED, Kind.CANNOT_RUN);
     }
 
     @Test

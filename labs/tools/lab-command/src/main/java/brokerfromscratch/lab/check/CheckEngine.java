@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Runs checks. The learner's code runs in a separate process, which is reused for the next job. If that process ends, another one
@@ -23,6 +24,7 @@ public final class CheckEngine implements AutoCloseable {
     private final Path commandJar;
     private final Path folder;
     private final long limitMs;
+    private final LongSupplier clockMs;
     private RunnerProcess runner;                           // null if there is none to reuse
     private CompletableFuture<RunnerProcess> spare;         // null if none was started
     private RunnerProcess inUse;                            // guarded by this; null between jobs
@@ -32,9 +34,11 @@ public final class CheckEngine implements AutoCloseable {
      * @param commandJar  this command's own classes, without third-party ones
      * @param folder  for temporary files of the processes
      * @param limitMs for one check
+     * @param clockMs for {@link Pauses}
      */
-    CheckEngine(LabClassPath classPath, Path commandJar, Path folder, long limitMs) {
+    CheckEngine(LabClassPath classPath, Path commandJar, Path folder, long limitMs, LongSupplier clockMs) {
         this.limitMs = limitMs;
+        this.clockMs = clockMs;
         this.classPath = classPath;
         this.commandJar = commandJar;
         this.folder = folder;
@@ -48,7 +52,7 @@ public final class CheckEngine implements AutoCloseable {
     /** The same, with a folder for the temporary files of its processes. */
     public static CheckEngine open(Repository repository, Path folder) {
         TemporaryFiles.deleteIn(folder.resolve("tmp"));
-        return new CheckEngine(LabClassPath.of(repository), repository.plainCommandJar(), folder, LIMIT_MS);
+        return new CheckEngine(LabClassPath.of(repository), repository.plainCommandJar(), folder, LIMIT_MS, Pauses.WALL_CLOCK);
     }
 
     public LabReport check(CheckJob job) {
@@ -72,13 +76,13 @@ public final class CheckEngine implements AutoCloseable {
 
     /** @param passed the checks that have just passed on the same sources. They are in the report, but don't run again */
     public LabReport checkRest(CheckJob job, List<CheckResult> passed, JobListener listener) {
-        try (var alone = WorkLock.on(job.work(), listener)) {
-            return listener.jobBegins().orElseGet(() -> checkAlone(job, passed, listener));
+        try (var alone = WorkLock.on(job.work(), listener); var pauses = Pauses.fromNow(clockMs)) {
+            return listener.jobBegins().orElseGet(() -> checkAlone(job, passed, listener, pauses));
         }
     }
 
-    private LabReport checkAlone(CheckJob job, List<CheckResult> passed, JobListener listener) {
-        var progress = new JobProgress(job, job.judge().limitMs(limitMs), listener);
+    private LabReport checkAlone(CheckJob job, List<CheckResult> passed, JobListener listener, Pauses pauses) {
+        var progress = new JobProgress(job, job.judge().limitMs(limitMs), listener, pauses);
         progress.takeOver(passed);
         isAbandoned = false;
         while (!progress.isOver() && !listener.isCancelled()) {
@@ -183,9 +187,9 @@ public final class CheckEngine implements AutoCloseable {
         if (spare == null) {
             spare = CompletableFuture.supplyAsync(() -> {
                 var fresh = RunnerProcess.start(classPath, commandJar, folder, 0);
-                var rehearsal = new JobProgress(job.withWork(folder.resolve("rehearsal")).withOnly(Set.of("nothing")),
-                    limitMs, new JobListener() {});
-                try {
+                try (var pauses = Pauses.fromNow(clockMs)) {
+                    var rehearsal = new JobProgress(job.withWork(folder.resolve("rehearsal")).withOnly(Set.of("nothing")),
+                        limitMs, new JobListener() {}, pauses);
                     fresh.ask(rehearsal.request());
                     rehearsal.listenTo(fresh);
                     return fresh;

@@ -27,6 +27,7 @@ final class JobProgress {
     private final String sources;
     private final long limitMs;             // for one check
     private final JobListener listener;
+    private final Pauses pauses;
     private final long began = System.nanoTime();
     private final Map<String, CheckResult> checks = new LinkedHashMap<>();
     private final RunFiles files = new RunFiles();
@@ -40,11 +41,12 @@ final class JobProgress {
     private boolean isMomentAnnounced;
     private boolean areEarlierLabsAnnounced;
 
-    JobProgress(CheckJob job, long limitMs, JobListener listener) {
+    JobProgress(CheckJob job, long limitMs, JobListener listener, Pauses pauses) {
         this.job = job;
         this.sources = Fingerprint.of(job.sources());
         this.limitMs = limitMs;
         this.listener = listener;
+        this.pauses = pauses;
         files.add(job.work().resolve(WorkLock.FILE));
     }
 
@@ -101,7 +103,10 @@ final class JobProgress {
                 ended(ended.check(), process);
             } else if (message instanceof RunnerMessage.Over over) {
                 isRunnerReusable = over.reusable();
-                losses += over.reusable() ? 0 : 1;
+                if (!over.reusable()) {
+                    pauses.requireNone();           // an experiment of ClassRun times out without reporting a failure
+                    losses++;
+                }
                 isOver |= over.reusable() || losses >= LOSSES && !job.debug();
                 return;
             }
@@ -113,6 +118,7 @@ final class JobProgress {
         try {
             return process.next(job.debug() ? 0 : patienceMs);
         } catch (SocketTimeoutException e) {
+            pauses.requireNone();
             throw NotJudged.busy(running == null ? "it was not compiled"
                 : "the check \"" + checks.get(running).title() + "\" did not finish", patienceMs);
         }
@@ -142,6 +148,7 @@ final class JobProgress {
     private void requireFairRun(RunnerProcess process) {
         files.requireIntact();
         process.requireFairRun();
+        pauses.requireNone();
     }
 
     private void ended(CheckResult check, RunnerProcess process) {

@@ -21,6 +21,6 @@
  * <p>A problem in the learner's code affects one check, not the others. Only an endless loop ends the run, because the next
  * checks would often reach it, too. A busy computer is no such problem: {@code CheckTime} measures how long a check would take on
  * an idle one, and a run that gets no CPU time ends without results ({@code NotJudged}). So does one that loses
- * its files ({@code RunFiles}).
+ * its files ({@code RunFiles}), or that fails after a pause ({@code Pauses}).
  */
 package brokerfromscratch.lab.check;

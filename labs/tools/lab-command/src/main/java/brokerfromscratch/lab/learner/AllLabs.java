@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.Pauses;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LayerLab;
@@ -74,7 +75,7 @@ final class AllLabs {
         terminal.say("Now let's run it all together: Kafka clients use three brokers with your code, "
             + "and one broker is killed ...");
         var whole = new WholeBroker(repository);
-        var problems = whole.problemsWith(mine.classPath());
+        var problems = problemsOf(whole, mine);
         if (problems.isEmpty()) {
             terminal.say("It works together: no acknowledged line was lost, and every word was counted.");
             return true;
@@ -85,6 +86,16 @@ final class AllLabs {
         return false;
     }
 
+    private static List<String> problemsOf(WholeBroker whole, LearnerCode code) throws IOException, InterruptedException {
+        try (var pauses = Pauses.fromNow(Pauses.WALL_CLOCK)) {
+            var problems = whole.problemsWith(code.classPath());
+            if (!problems.isEmpty()) {
+                pauses.requireNone();
+            }
+            return problems;
+        }
+    }
+
     /** Replaces the code of one lab after the other by the finished code, until the brokers work. */
     private String likelyCause(WholeBroker whole) throws IOException, InterruptedException {
         terminal.say("Looking for the cause by swapping in the finished code, one lab at a time ...");
@@ -92,7 +103,7 @@ final class AllLabs {
             var others = new ArrayList<>(started);
             others.remove(suspect);
             var isUsed = LearnerCode.of(repository, List.of(suspect)).hasAny();
-            if (isUsed && whole.problemsWith(LearnerCode.of(repository, others).classPath()).isEmpty()) {
+            if (isUsed && problemsOf(whole, LearnerCode.of(repository, others)).isEmpty()) {
                 return "The likely cause is your code from lab %s: with the finished code in its place, everything works."
                     .formatted(suspect.folder());
             }

@@ -196,7 +196,7 @@ public final class Portfolio {
             .forEach(task -> given.remove(task.id()));
         var judge = new TaskJudge(lab, sources, given, scratch);
         if (!judge.test()) {
-            throw new NotJudged("nothing was written: the task tests didn't finish. Is the computer busy?");
+            throw new NotJudged("nothing was written: the task tests didn't finish. Was the computer busy or paused?");
         }
         return judge.results();
     }

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabClassPath;
+import brokerfromscratch.lab.check.Pauses;
 import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.TemporaryFiles;
 import brokerfromscratch.lab.check.UnrepeatableCode.Place;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -43,17 +45,29 @@ public final class RulesRun implements AutoCloseable {
     private final List<Path> libraries;
     private final Path work;
     private final RulesProcess process;
+    private final LongSupplier clockMs;
     private Path sources;                           // of the last complete program
+
+    /** Compiles a program and tests it. */
+    private interface Run {
+        RulesReport with(Pauses pauses) throws IOException;
+    }
 
     /**
      * @param job    a check of any of these labs, for its folders
      * @param pieces is called often, and first on another thread, so that reading them overlaps with the first compilation
      */
     public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces) {
+        this(repository, job, pieces, Pauses.WALL_CLOCK);
+    }
+
+    /** The same with another clock for {@link Pauses}. */
+    public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces, LongSupplier clockMs) {
         CompletableFuture.runAsync(pieces::get);
         var classPath = LabClassPath.of(repository);
         this.repository = repository;
         this.pieces = pieces;
+        this.clockMs = clockMs;
         libraries = classPath.forOwnBroker();
         work = newFolderIn(job.work().toAbsolutePath().resolve("rules"));
         process = new RulesProcess(repository, classPath, job.checks().resolve(PACKAGE.replace('.', '/')), work);
@@ -70,24 +84,28 @@ public final class RulesRun implements AutoCloseable {
 
     /** Runs all tests of a lab: those of its printed code, and those of its tasks. */
     public RulesReport ofLab(Path sources, int lab) throws IOException {
-        var problem = compile(sources);
-        var tasks = pieces.get().tasks().stream().filter(task -> task.lab() == lab).toList();
-        Predicate<QuickTest> isOfPrintedCode = test -> test.tags().contains(String.valueOf(lab))
-            && tasks.stream().map(Piece::id).noneMatch(test.tags()::contains);
-        return test(problem, List.of(work.resolve("classes")), isOfPrintedCode, tasks);
+        return watched(pauses -> {
+            var problem = compile(sources);
+            var tasks = pieces.get().tasks().stream().filter(task -> task.lab() == lab).toList();
+            Predicate<QuickTest> isOfPrintedCode = test -> test.tags().contains(String.valueOf(lab))
+                && tasks.stream().map(Piece::id).noneMatch(test.tags()::contains);
+            return test(problem, List.of(work.resolve("classes")), isOfPrintedCode, tasks, pauses);
+        });
     }
 
     /** Runs all tests of all labs, and compiles the program only once. */
     public RulesReport ofAllLabs(Path sources) throws IOException {
-        var problem = compile(sources);
-        var tasks = pieces.get().tasks();
-        Predicate<QuickTest> isOfPrintedCode = test -> tasks.stream().map(Piece::id).noneMatch(test.tags()::contains);
-        return test(problem, List.of(work.resolve("classes")), isOfPrintedCode, tasks);
+        return watched(pauses -> {
+            var problem = compile(sources);
+            var tasks = pieces.get().tasks();
+            Predicate<QuickTest> isOfPrintedCode = test -> tasks.stream().map(Piece::id).noneMatch(test.tags()::contains);
+            return test(problem, List.of(work.resolve("classes")), isOfPrintedCode, tasks, pauses);
+        });
     }
 
     /** Runs the tests of these tasks, which may be from several labs. */
     public RulesReport ofTasks(Path sources, List<Piece> tasks) throws IOException {
-        return test(compile(sources), List.of(work.resolve("classes")), test -> false, tasks);
+        return watched(pauses -> test(compile(sources), List.of(work.resolve("classes")), test -> false, tasks, pauses));
     }
 
     /**
@@ -97,9 +115,23 @@ public final class RulesRun implements AutoCloseable {
      */
     public RulesReport ofVariant(Map<String, String> changed, List<Piece> tasks) throws IOException {
         var classes = List.of(work.resolve("changed-classes"), work.resolve("classes"));
-        var problem = process.compile(Folders.fill(work.resolve("changed"), changed),
-            Stream.concat(Stream.of(classes.get(1)), libraries.stream()).toList(), classes.get(0));
-        return test(problem, classes, test -> false, tasks);
+        return watched(pauses -> {
+            var problem = process.compile(Folders.fill(work.resolve("changed"), changed),
+                Stream.concat(Stream.of(classes.get(1)), libraries.stream()).toList(), classes.get(0));
+            return test(problem, classes, test -> false, tasks, pauses);
+        });
+    }
+
+    private RulesReport watched(Run run) throws IOException {
+        var pauses = Pauses.fromNow(clockMs);
+        try {
+            return run.with(pauses);
+        } catch (IOException | NotJudged e) {
+            pauses.requireNone();                   // a pause also uses up our own wait for the process
+            throw e;
+        } finally {
+            pauses.close();
+        }
     }
 
     private Optional<Problem> compile(Path folder) throws IOException {
@@ -108,17 +140,18 @@ public final class RulesRun implements AutoCloseable {
     }
 
     private RulesReport test(Optional<Problem> problem, List<Path> classes, Predicate<QuickTest> isOfPrintedCode,
-            List<Piece> tasks) throws IOException {
+            List<Piece> tasks, Pauses pauses) throws IOException {
+        problem.ifPresent(any -> pauses.requireNone());
         var all = problem.isPresent() ? List.<QuickTest>of() : process.load(classes);
         var verdicts = new ArrayList<Verdict>();
         for (var test : all.stream().filter(isOfPrintedCode).toList()) {
-            verdicts.add(new Verdict(null, test.title(), List.of(run(test, null))));
+            verdicts.add(new Verdict(null, test.title(), List.of(run(test, null, pauses))));
         }
         var record = ProjectRecord.in(sources).filter(ProjectRecord::bindsStep);
         for (var task : tasks) {
             var tests = new ArrayList<Verdict.Test>();
             for (var test : all.stream().filter(each -> each.tags().contains(task.id())).toList()) {
-                tests.add(run(test, task));
+                tests.add(run(test, task, pauses));
                 if (!process.isRunning() && tests.get(tests.size() - 1).kind() == Kind.FAILED) {
                     break;                          // its other tests would probably reach the same endless loop
                 }
@@ -129,7 +162,7 @@ public final class RulesRun implements AutoCloseable {
         return new RulesReport(problem, verdicts);
     }
 
-    private Verdict.Test run(QuickTest test, Piece taskOrNull) throws IOException {
+    private Verdict.Test run(QuickTest test, Piece taskOrNull, Pauses pauses) throws IOException {
         var result = process.run(test);
         if (result.ending() == Ending.SUCCESSFUL) {
             return new Verdict.Test(test.title(), Kind.PASSED, List.of(), null);
@@ -142,6 +175,7 @@ public final class RulesRun implements AutoCloseable {
         if (result.ending() == Ending.ABORTED) {
             return new Verdict.Test(test.title(), Kind.CANNOT_RUN, result.story(), null);
         }
+        pauses.requireNone();
         return new Verdict.Test(test.title(), Kind.FAILED, Stream.concat(result.story().stream(), notesOn(taskOrNull)).toList(),
             null);
     }

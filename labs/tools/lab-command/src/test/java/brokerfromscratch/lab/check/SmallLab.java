@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -89,9 +90,14 @@ public final class SmallLab {
 
     /** An engine on the class path of this test. */
     public static CheckEngine engine(Path folder, long limitMs, Path... layers) {
+        return engine(folder, limitMs, Pauses.WALL_CLOCK, layers);
+    }
+
+    static CheckEngine engine(Path folder, long limitMs, LongSupplier clockMs, Path... layers) {
         var root = Path.of("").toAbsolutePath().getParent().getParent().getParent();
         var classPath = LabClassPath.split(System.getProperty("java.class.path"), root);
         var ours = Stream.concat(classPath.ours().stream(), Arrays.stream(layers)).toList();
-        return new CheckEngine(new LabClassPath(classPath.thirdParty(), ours), Path.of("target/classes").toAbsolutePath(), folder, limitMs);
+        return new CheckEngine(new LabClassPath(classPath.thirdParty(), ours), Path.of("target/classes").toAbsolutePath(), folder, limitMs,
+            clockMs);
     }
 }
