@@ -17,8 +17,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds the command that a reader meant, after one has refused a step or a task's name. It never runs that command. */
+/**
+ * Finds the command that a reader meant, after one has refused a step or a task's name. It never runs that command, and doesn't
+ * know where the project is, so each offer says the most that its command can do.
+ */
 record Correction(LabWords typed, LearnerContext context) {
+    static final String MAY_REPLACE = " (this may set your code aside and fill in ours)";
+    static final String MAY_SKIP = " (task by task, any tasks that you skip get our answers)";
+    private static final String MAY_RESET = " (this may set your code aside)";
+    private static final String TO_CATCH_UP = "To go on task by task from there";
+
     /** Returns the error with the commands to type instead. It is empty if those words were not what was wrong. */
     List<String> lines() {
         var task = taskName();
@@ -42,8 +50,8 @@ record Correction(LabWords typed, LearnerContext context) {
 
     /** Returns the command that opens a step or a task that was typed as if it were a command. */
     Optional<String> toOpen() {
-        return step().map(step -> "To open step %s: %s".formatted(step, typed.with(step.lab().lab(), step.number())))
-            .or(() -> taskName().map(name -> "To go to that task: " + typed.with(name)));
+        return step().map(step -> sentence("To begin at step " + step, step.lab().lab(), step.number()))
+            .or(() -> taskName().map(name -> sentence(TO_CATCH_UP, name)));
     }
 
     // ---- what was named ----
@@ -86,20 +94,35 @@ record Correction(LabWords typed, LearnerContext context) {
 
     private Stream<String> forTask(Piece task, String name) {
         if (typed.labels().get(0).contains("TASK")) {
-            return offer("For that task", name);
+            return offer(isStart() ? TO_CATCH_UP : "For that task", name);
         } else if (typed.labels().contains("TASK")) {
             return offer("For our answer", task.lab(), task.task().method());
         } else if (typed.labels().contains("STEP")) {
-            return offer("For its step", task.lab(), task.step());
+            return forStepOf(task);
         }
-        return offer("For its lab", task.lab());
+        return forLab(context.course().ownBrokerLab(task.lab()));
+    }
+
+    /** A step can have several tasks, so its next hint can be our answer to another one. {@code --all} shows no new answer. */
+    private Stream<String> forStepOf(Piece task) {
+        return switch (typed.command()) {
+            case "hint" -> offer("For its step's hints, but no answer that you haven't seen", task.lab(), task.step())
+                .map(line -> typed.has("--all") ? line : line + " --all");
+            case "solution" -> offer("For its whole step, with our answer to each task in it", task.lab(), task.step());
+            default -> offer("For its step", task.lab(), task.step());
+        };
+    }
+
+    private Stream<String> forLab(CourseLab lab) {
+        var mayJump = typed.command().equals("watch") && lab instanceof OwnBrokerLab;
+        return offer("For its lab" + (mayJump ? MAY_SKIP : ""), lab.lab());
     }
 
     private Stream<String> forStep(Step step) {
         if (typed.labels().contains("STEP")) {
             return offer("For that step", typed.step().orElseThrow().group(1), step.number());
         } else if (!typed.labels().get(0).contains("TASK")) {
-            return offer("For its lab", step.lab().lab());
+            return forLab(step.lab());
         } else if (step.lab() instanceof OwnBrokerLab) {
             return forTasksOf(new Stop(Integer.parseInt(step.lab().lab()), step.number()));
         }
@@ -110,7 +133,7 @@ record Correction(LabWords typed, LearnerContext context) {
     private Stream<String> forTasksOf(Stop step) {
         var tasks = names().tasks().stream().filter(task -> Stop.of(task).equals(step)).toList();
         if (tasks.isEmpty()) {
-            return Stream.of("It has no task. To take your project there, with the given code: "
+            return Stream.of("It has no task. To begin at that step" + MAY_REPLACE + ": "
                 + OwnBrokerProject.restoring(step, context.hasPace(Pace.TASKS)));
         }
         return tasks.stream().flatMap(task -> offer("For its task " + Verdict.titleOf(task), names().of(task)));
@@ -118,7 +141,22 @@ record Correction(LabWords typed, LearnerContext context) {
 
     /** Offers nothing if the reader has typed just that. */
     private Stream<String> offer(String purpose, Object... words) {
-        return typed.are(words) ? Stream.of() : Stream.of(purpose + ": " + typed.with(words));
+        return typed.are(words) ? Stream.of() : Stream.of(sentence(purpose, words));
+    }
+
+    private String sentence(String purpose, Object... words) {
+        return purpose + caution() + ": " + typed.with(words);
+    }
+
+    private String caution() {
+        if (isStart() || typed.has("--take")) {
+            return MAY_REPLACE;
+        }
+        return typed.command().equals("reset") || typed.has("--stub") ? MAY_RESET : "";
+    }
+
+    private boolean isStart() {
+        return typed.command().equals("start") && !typed.has("--stub");
     }
 
     private List<String> refusal(String what, Stream<String> offers) {

@@ -26,7 +26,7 @@ record Guess(String word, LearnerContext context) {
 
     /** A newcomer may take lab 01 for the beginning, so they get the same remark as from {@code lab start}. */
     private String toOpen(CourseLab lab) {
-        return "To open lab %s: %s".formatted(lab.folder(), type("start", lab.lab()))
+        return "To open lab %s%s: %s".formatted(lab.folder(), isByTasks(lab) ? Correction.MAY_SKIP : "", type("start", lab.lab()))
             + (context.isNewcomer() ? System.lineSeparator() + NextStep.INVITATION : "");
     }
 
@@ -35,7 +35,7 @@ record Guess(String word, LearnerContext context) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "test", "tests", "verify", "validate" -> "To test your code: " + type("check");
             case "skip" -> toSkip(lab);
-            case "stuck", "hints", "tip" -> "For a hint: " + type("hint");
+            case "stuck", "hints", "tip" -> "For a hint: " + type(isByTasks(lab) ? "hint --all" : "hint");
             case "answer", "solve" -> "To see our code: " + type("solution");
             case "undo", "restart", "revert" -> "To begin a task or a lab again: " + type("reset --help");
             case "submit" -> "To hand in your work: " + type("hand-in");
@@ -44,10 +44,15 @@ record Guess(String word, LearnerContext context) {
     }
 
     private String toSkip(CourseLab lab) {
-        if (lab instanceof OwnBrokerLab && context.hasPace(Pace.TASKS)) {
-            return "To skip a task and take our answer: " + type("start --ours");
+        if (isByTasks(lab)) {
+            return "To skip every task that doesn't pass" + Correction.MAY_REPLACE + ": " + type("start --ours");
         }
-        return "To skip to a later step or lab, with our code for the rest: "
+        return "To skip to a later step or lab" + Correction.MAY_REPLACE + ": "
             + type(lab instanceof OwnBrokerLab ? "start NN STEP --ours" : "start NN STEP");
+    }
+
+    /** At that pace, {@code start NN} moves the project, and a plain {@code hint} can show our answer. */
+    private boolean isByTasks(CourseLab lab) {
+        return lab instanceof OwnBrokerLab && context.hasPace(Pace.TASKS);
     }
 }

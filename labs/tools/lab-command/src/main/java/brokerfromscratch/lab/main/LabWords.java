@@ -84,6 +84,10 @@ record LabWords(String command, List<String> words, List<Integer> places, List<S
         return LearnerContext.type(String.join(" ", all));
     }
 
+    boolean has(String option) {
+        return words.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "="));
+    }
+
     /** Returns true if the command line has just these words in their places. */
     boolean are(Object... others) {
         return places.stream().map(words::get).limit(2).toList().toString().equalsIgnoreCase(List.of(others).toString());

@@ -40,7 +40,8 @@ class StepWordsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        hint commitEntry                     | hint 33 1
+        hint commitEntry                     | hint 33 1 --all
+        hint --all commitEntry               | hint --all 33 1
         check --rules SingleNode.commitEntry | check --rules 33 1
         check 33 commitEntry                 | check 33 1
         solution 33 33.1                     | solution 33 1
@@ -68,6 +69,33 @@ class StepWordsTest {
         assertThat(typed.exitCode()).isEqualTo(2);
         assertThat(typed.output()).endsWith(": " + OperatingSystem.labCommand() + " " + meant + "\n");
         assertThat(state()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"31.2", "02.3", "commitEntry", "skip", "start 33 commitEntry", "start --step=33.1", "reset 31.1",
+        "reset 31.2", "reset 02.1", "solution commitEntry --take"})
+    @DisplayName("get a warning with a command that can replace the reader's code")
+    void maySetAside(String command) {
+        assertThat(type(command).output()).contains("may set your code aside");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"35, true", "watch 35.1, true", "watch commitEntry, true", "02, false", "watch 02.1, false", "book 35.1, false"})
+    @DisplayName("get a warning with a command that can jump over tasks, and only then")
+    void maySkip(String command, boolean warns) {
+        assertThat(type(command).output().contains("get our answers")).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hint requireNext", "hint self", "stuck"})
+    @DisplayName("get a command for hints that gives no answer away, however often it's typed")
+    void harmlessHint(String command) {
+        var advice = type(command).output().strip();
+        var offered = advice.substring(advice.lastIndexOf("hint "));
+
+        type(offered);
+
+        assertThat(type(offered).output()).contains("Hint 1").doesNotContain("Our answer");
     }
 
     @Test
