@@ -56,7 +56,8 @@ public final class GuidedWay {
     }
 
     /**
-     * Returns the lines that show where a project differs from the book. There are none if it has another design.
+     * Returns the lines that show where a project differs from the book. There are none if it has another design. After a
+     * check of a step that hasn't been supplied, they only say where the project is.
      *
      * @param sources  the folder {@code src/main/java}
      * @param revised  the ids of the pieces that have changed since the project was begun
@@ -64,6 +65,10 @@ public final class GuidedWay {
      */
     public List<String> compare(Path sources, Occasion occasion, Set<String> revised, Optional<Supplied> supplied)
             throws IOException {
+        var tooEarly = supplied.map(Supplied::step).filter(step -> isAhead(occasion, step));
+        if (tooEarly.isPresent()) {
+            return List.of("Your project is at step %s, and this check is for a later step.".formatted(tooEarly.get()));
+        }
         var files = Outline.of(OwnBrokerSource.read(sources).files().entrySet().stream()
             .map(file -> new Source(file.getKey().replaceFirst(".*/", ""), file.getValue())).toList());
         var text = new ComparisonText(occasion, supplied.map(Supplied::repair));
@@ -81,6 +86,12 @@ public final class GuidedWay {
         }
         var diagnosis = new Diagnosis(this, matching, new Comparison(this, files, matching, revised), occasion);
         return new AnswerAdvice(diagnosis, supplied).insteadOfComparison().orElseGet(() -> text.of(diagnosis));
+    }
+
+    /** Returns true if a check has failed whose code hasn't been supplied yet. That says nothing about the reader's own. */
+    private boolean isAhead(Occasion occasion, Stop project) {
+        return occasion.is(Occasion.Kind.FAILED_CHECK)
+            && pieces.stream().anyMatch(piece -> occasion.orderOf(piece) <= 0 && !project.includes(piece));
     }
 
     static Source sourceOf(Piece piece, JavaFile file) {

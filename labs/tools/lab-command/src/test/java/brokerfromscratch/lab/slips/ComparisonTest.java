@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -322,8 +323,23 @@ class ComparisonTest {
         assertThat(taskByTask(WithOurAnswers.FAILS)).startsWith("Your turn: batchesFrom").doesNotContain("Compared", "piece");
     }
 
+    @Test
+    @DisplayName("says only where the project is, after a check of a step that hasn't been supplied")
+    void checkAhead() throws IOException {
+        project = OURS.withAlternatives().programAfter(32, 2);
+
+        for (var later : List.of(new Stop(32, 3), new Stop(32, Occasion.WHOLE_LAB), new Stop(33, 1))) {
+            assertThat(taskByTask(new Occasion(Occasion.Kind.FAILED_CHECK, later.lab(), later.step(), "")))
+                .contains("at step 32.2").doesNotContain("answer");
+        }
+        assertThat(taskByTask(new Occasion(Occasion.Kind.FAILED_CHECK, 31, Occasion.WHOLE_LAB, ""))).contains("your answer");
+    }
+
     private String taskByTask(WithOurAnswers trial) throws IOException {
-        var occasion = new Occasion(Occasion.Kind.FAILED_CHECK, 32, 2, "", () -> trial);
+        return taskByTask(new Occasion(Occasion.Kind.FAILED_CHECK, 32, 2, "", () -> trial));
+    }
+
+    private String taskByTask(Occasion occasion) throws IOException {
         var supplied = new GuidedWay.Supplied(new Stop(32, 2), "./lab start 32 2", Set.of());
         return String.join("\n", BOOK.compare(Folders.fill(sources, project), occasion, revised, Optional.of(supplied)));
     }
