@@ -11,8 +11,9 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Says why the quick tests of a task were skipped although the learner has reached it, because Maven only counts them and stays
- * green. That happens after a method was renamed. JUnit finds this class as a service.
+ * Says why the quick tests of a task were skipped although the learner was given it, because Maven only counts them and stays
+ * green. That happens after a method was renamed, and after the project has gone back. {@code position.yaml} doesn't say which
+ * step a task belongs to, so the remark must be true in both cases. JUnit finds this class as a service.
  */
 public final class UntestedTasks implements TestExecutionListener {
     private static final String QUICK_TESTS = "ownbroker.checks.rules.";
@@ -38,7 +39,8 @@ public final class UntestedTasks implements TestExecutionListener {
         var isReached = SkipUntilReached.isTaskByTask(position)
             && tags.anyMatch(tag -> position.lines().anyMatch(line -> line.strip().startsWith(tag + ":")));
         return Optional.of(reason).filter(text -> isReached && text.startsWith("needs "))
-            .map(text -> "%s is missing, so this task wasn't tested. The quick tests know only our names and parameters."
+            .map(text -> ("%s isn't in your project, so this task wasn't tested. That's expected if you've gone back to a step "
+                + "before it. Otherwise, note that the quick tests know only our names and parameters.")
                 .formatted(text.substring("needs ".length())));
     }
 }

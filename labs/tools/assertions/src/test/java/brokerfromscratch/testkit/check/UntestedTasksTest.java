@@ -11,10 +11,11 @@ class UntestedTasksTest {
     private static final String AT_31_3 = "pace: tasks\r\nstep: \"31.3\"\r\n31-validate: stub\r\n";
 
     @Test
-    @DisplayName("of a task that the learner has reached names the missing method")
+    @DisplayName("of a task that the learner was given names the method, and both reasons why it can be absent")
     void reached() {
         assertThat(UntestedTasks.remarkOn(Stream.of("31", "31-validate"), "needs Topics.validate", AT_31_3)).get().asString()
-            .startsWith("Topics.validate is missing, so this task wasn't tested");
+            .startsWith("Topics.validate isn't in your project, so this task wasn't tested")
+            .contains("expected if you've gone back", "only our names");
     }
 
     @Test
