@@ -214,6 +214,9 @@ class QuickTestsTest {
         Replication | static final Object seen = new java.util.concurrent.atomic.AtomicLong(0);      | true
         Peer        | static final java.util.List<Long> seen = new java.util.ArrayList<>();          | true
         Replication | static int seen = 3; int negative() { return -seen; }                          | false
+        Replication | static final Object seen = new Object();                                       | false
+        Replication | static Object seen = new Object(); void see(Object it) { seen = it; }          | true
+        Replication | static System.Logger seen = System.getLogger("raft");                          | false
         Topics      | static int seen; void count() { seen++; }                                      | false
         """)
     @DisplayName("names a static field below a failure's story, unless it never changes or belongs to another task")

@@ -39,7 +39,8 @@ public final class UnrepeatableCode extends TreePathScanner<Void, Void> {
         + "|java\\.util\\.concurrent\\.ThreadLocalRandom\\.current\\(.*|java\\.util\\.Collections\\.shuffle\\([^,]*"
         + "|java\\.util\\.(Random\\.Random|SplittableRandom\\.SplittableRandom)\\(\\)"
         + "|java\\.security\\.SecureRandom\\.SecureRandom\\(.*");
-    private static final Pattern UNCHANGEABLE = Pattern.compile("[a-z]+|(\\w+\\.)*(String|Pattern)");
+    private static final Pattern STATELESS_TYPE = Pattern.compile("[a-z]+|(\\w+\\.)*(String|Pattern|Logger)");
+    private static final Pattern LOCK = Pattern.compile("new (java\\.lang\\.)?Object\\(\\)");
 
     /** @param file the name of the source file */
     public record Place(String file, boolean isStaticField, String inWords) implements Serializable {}
@@ -86,11 +87,17 @@ public final class UnrepeatableCode extends TreePathScanner<Void, Void> {
                 && !isEnumConstant(variable, owner)
                 && (!modifiers.contains(Modifier.FINAL) || isEmpty(variable.getInitializer()))) {
             add(variable, "the static field `" + variable.getName() + "` keeps its value from one check to the next");
-            if (UNCHANGEABLE.matcher(String.valueOf(variable.getType())).matches()) {
+            if (hasStatelessValue(variable)) {
                 constantUnlessAssigned.put(found.get(found.size() - 1), trees.getElement(getCurrentPath()));
             }
         }
         return super.visitVariable(variable, none);
+    }
+
+    /** Returns true if only an assignment to this field could carry something over to the next check. */
+    private static boolean hasStatelessValue(VariableTree field) {
+        return STATELESS_TYPE.matcher(String.valueOf(field.getType())).matches()
+            || LOCK.matcher(String.valueOf(field.getInitializer())).matches();
     }
 
     /** The parser turns it into a static field with a new object of the enum. */
