@@ -8,4 +8,4 @@ body: |
           leave(member.id);
       }
   }
-message: "our own answer had this flaw"
+message: "the other removal has begun a new phase"

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Lab 35, step 2: Group.expireMembers")
 class ExpiryTest extends GroupScenario {
     static final String SECOND_TIMEOUT = "This member's time was up, too, but the other removal has begun a new phase, "
-        + "so the group waits for it all over again.\nBefore release 11, our own answer had this flaw, too.";
+        + "so the group waits for it all over again.";
 
     @Test
     @Order(1)
