@@ -4,6 +4,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.Line.Tone;
+import brokerfromscratch.lab.tasks.TaskStart;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -18,9 +19,8 @@ public record TaskScreen(Findings found, Window window) {
         var inHeading = status().inHeading();
         var lab = inHeading.map(Assignment.Item::lab).orElse(found.assignment().lab());
         var step = lab.step(inHeading.map(task -> task.piece().step()).orElse(found.assignment().step()));
-        var isReopened = inHeading.filter(task -> !found.assignment().isOfStep(task)).isPresent();
         var title = Line.between(Tone.STRONG, "Lab %s, step %d of %d: %s".formatted(lab.lab(), step.number(), lab.steps().size(),
-            step.title()), isReopened ? "(project at " + found.assignment().stop() + ")" : "", window.width());
+            step.title()), isReopened() ? "(project at " + found.assignment().stop() + ")" : "", window.width());
         var keys = KEYS.formatted(status().offersMoment() ? "m moment  " : "");
         var room = window.room(keys);
         var body = status().showsBanner() ? finishedLab(room) : body(new Layout(window, task(), room));
@@ -31,7 +31,7 @@ public record TaskScreen(Findings found, Window window) {
         return status().shown().map(task -> Line.joined(
                 window.text(Tone.STRONG, task.piece().task().method() + ": " + task.text().question()),
                 window.text(Tone.PLAIN, task.text().requirements()), window.text(Tone.PLAIN, task.text().tools())))
-            .orElseGet(() -> window.text(Tone.STRONG, "This step has no task. Press s to read about the code that it adds."));
+            .orElseGet(() -> window.text(Tone.STRONG, "This step has no task. Press c to read about the new code."));
     }
 
     private List<Line> body(Layout layout) {
@@ -64,7 +64,7 @@ public record TaskScreen(Findings found, Window window) {
         var others = found.assignment().tasks().stream().filter(task -> !shown.contains(task)).toList();
         var offers = window.text(Tone.STRONG, status().offers());
         var news = window.cut(window.text(Tone.PLAIN, found.save().news().stream().filter(Terminal.Said::isHighlight)
-            .map(said -> said.text().strip()).toList()), MOST_NEWS);
+            .map(this::withKey).toList()), MOST_NEWS);
         var own = Line.joined(oneLineEach(shown), window.indented(example()));
         var whole = Line.joined(oneLineEach(others), own, offers, news, runningCheck());
 
@@ -75,6 +75,16 @@ public record TaskScreen(Findings found, Window window) {
             inShort = Line.joined(heading, exampleIn(layout.mostForVerdict() - heading.size() - wayOn.size()), wayOn);
         }
         return layout.with(whole, inShort);
+    }
+
+    /** The reading can begin before the project's step, because a step without a task arrives with the next. So s won't do. */
+    private String withKey(Terminal.Said news) {
+        return news.text().strip() + (news.text().startsWith(TaskStart.READING) && !isReopened() ? " (or press c)" : "");
+    }
+
+    /** Returns true if the heading and the keys are about a task of an earlier step. */
+    private boolean isReopened() {
+        return status().inHeading().filter(task -> !found.assignment().isOfStep(task)).isPresent();
     }
 
     // ---- the tasks' verdicts ----

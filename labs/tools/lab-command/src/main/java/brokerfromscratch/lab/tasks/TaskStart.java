@@ -34,6 +34,9 @@ import org.slf4j.Logger;
  * that out in memory. This class then either refuses, or writes the files and the record. Each instance runs once.
  */
 public final class TaskStart {
+    /** Begins the printed line that says what to read. */
+    public static final String READING = "  read    ";
+
     private final LearnerContext context;
     private final OwnBrokerLab lab;
     private final StartRequest request;

@@ -180,7 +180,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         say("%nLab %s, step %d: %s%s", lab.lab(), step.number(), step.title(),
             isAtTaskPace && !tasks.isEmpty() ? " (" + step.taskMinutes() + " minutes)" : "");
         if (isAtTaskPace) {
-            highlight("  read    %s, %s", LearnerContext.type("book", lab.lab()), whereToRead(tasks));
+            highlight(TaskStart.READING + "%s, %s", LearnerContext.type("book", lab.lab()), whereToRead(tasks));
         }
         for (var task : tasks) {
             var source = project.files().get(task.path());

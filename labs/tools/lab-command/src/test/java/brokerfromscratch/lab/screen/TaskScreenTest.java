@@ -17,6 +17,7 @@ import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.Findings.Stage;
 import brokerfromscratch.lab.tasks.Outlook;
 import brokerfromscratch.lab.tasks.Outlook.Way;
+import brokerfromscratch.lab.tasks.TaskStart;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,18 @@ class TaskScreenTest {
     @DisplayName("does so, too, if it's reopened in the step with the most tasks")
     void reopened() {
         TASKS.stream().filter(task -> task.piece().lab() < 37).forEach(task -> assertShown(task, new Stop(37, 1)));
+    }
+
+    @Test
+    @DisplayName("names the key c for what to read, because s would skip the first of two steps that arrive together")
+    void keyForReading() {
+        var reading = new Terminal.Said(TaskStart.READING + "./lab book 31, from the beginning", true);
+        var withoutTask = Findings.of(new Findings.Save(1, List.of()),
+            new Assignment(COURSE.ownBrokerLab(37).file(), 3, List.of(), Optional.empty()));
+
+        assertThat(words(lines(tested(TASKS.get(0), new Stop(31, 2), Verdict.Kind.OPEN, reading), 24)))
+            .contains("from the beginning (or press c)");
+        assertThat(words(lines(withoutTask, 24))).contains("Press c to read").doesNotContain("Press s");
     }
 
     @Test
