@@ -7,6 +7,7 @@ import java.util.List;
 /** What a route offers after its finale, and which of that the learner has done. */
 public record RouteEnd(LearnerContext context, Route route) {
     public static final String PUBLISH = "hand-in --publish ../my-broker";
+    public static final String OFFER_TO_PUBLISH = "To show your work (this repeats the checks): " + LearnerContext.type(PUBLISH);
 
     /** Returns what the learner can do after this route, apart from showing their work. */
     public List<Offer> offers() {
@@ -59,7 +60,7 @@ public record RouteEnd(LearnerContext context, Route route) {
 
     /** Returns all that is left to try, including the other routes. */
     public List<Offer> allOffers() {
-        var offers = new ArrayList<>(List.of(new Offer(PUBLISH, "a folder that shows your work")));
+        var offers = new ArrayList<>(List.of(new Offer(PUBLISH, "your work to show (repeats the checks)")));
         offers.addAll(openOffers());
         context.course().routes().stream().map(RouteEnd::offerOf).filter(other -> !isDone(other)).forEach(offers::add);
         return offers.stream().distinct().toList();

@@ -168,7 +168,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
         var exitCode = new ExamRun(jobFor(lab).withSeed(seed), command, schedule).run(repository, lab.home(), terminal);
         if (exitCode == 0 && schedule == null && sources == null) {
-            ProgressUpdate.examinationPassed(LearnerContext.at(repository, terminal));
+            ProgressUpdate.examinationPassed(LearnerContext.at(repository, terminal), isOfProject());
         } else if (exitCode == 1 && Files.exists(ExamRun.printedIn(lab.home()))) {
             sayDifferences(lab, Occasion.Kind.FAILED_CHECK, "", () -> WithOurAnswers.UNKNOWN, terminal);
         }

@@ -9,7 +9,6 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
-import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.tasks.FinaleAdvice;
 import brokerfromscratch.lab.tasks.NextStep;
@@ -31,13 +30,11 @@ final class ProgressUpdate {
         wasFinished = isFinished(lab);
     }
 
-    static void examinationPassed(LearnerContext context) {
+    static void examinationPassed(LearnerContext context, boolean isOfProject) {
         new Milestones(context.progress()).finalePassed(ExamRun.COMMAND);
         new CarriedProgress(context).save();
-        context.course().route(context.progress()).filter(Route::isFromScratch).ifPresent(route -> {
-            context.terminal().say("");
-            new FinaleAdvice(context, route).lines().forEach(context.terminal()::say);
-        });
+        context.terminal().say("");
+        FinaleAdvice.afterExam(context, isOfProject).forEach(context.terminal()::say);
     }
 
     /** A lab whose checks have all passed is done, even if they ran as part of a later one. */

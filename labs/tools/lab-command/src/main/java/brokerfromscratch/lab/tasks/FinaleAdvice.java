@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.tasks;
 
+import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
@@ -10,6 +11,23 @@ import java.util.List;
 
 /** The last lines of a route's finale that has passed. Call {@link Milestones#finalePassed} first. */
 public record FinaleAdvice(LearnerContext context, Route route) {
+    /**
+     * Returns the last lines of the exam, which readers on any route can take.
+     *
+     * @param isOfProject false if it has judged another program, which can't be published
+     */
+    public static List<String> afterExam(LearnerContext context, boolean isOfProject) {
+        var ofRoute = context.course().route(context.progress()).filter(Route::isFromScratch)
+            .map(route -> new FinaleAdvice(context, route).lines()).orElse(List.of());
+        var lines = new ArrayList<>(List.of(
+            "The rest of chapter 38 compares your broker with Kafka: " + LearnerContext.type("book", ExamRun.LAB)));
+        if (isOfProject && ofRoute.stream().noneMatch(line -> line.contains("--publish"))) {
+            lines.add(NextStep.wrapped(RouteEnd.OFFER_TO_PUBLISH));
+        }
+        lines.addAll(ofRoute);
+        return lines;
+    }
+
     /** They name the next step. If the learner's own route has ended and nothing has to follow, they list what could. */
     public List<String> lines() {
         var progress = context.progress();

@@ -131,7 +131,7 @@ final class NextStepChooser {
     private NextStep afterFinale(RouteEnd end) {
         var route = end.route();
         var offers = end.nextOffers();
-        var finished = "You have finished %s. To show your work: %s".formatted(route.title(), type(RouteEnd.PUBLISH));
+        var finished = "You have finished %s. %s".formatted(route.title(), RouteEnd.OFFER_TO_PUBLISH);
         if (offers.isEmpty()) {
             return with(finished, step(Kind.END, "", route.isFromScratch() ? "This is the end of the course."
                 : "This is the end of the route. To choose another: " + type("--route")), "");

@@ -254,7 +254,7 @@ class OwnBrokerTest {
         assertThat(course.firstScreen()).contains("-> the finale", "lab check 38 --exam");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24);
 
-        ProgressUpdate.examinationPassed(context);
+        ProgressUpdate.examinationPassed(context, true);
         assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").containsSubsequence("-> and after it",
             "lab start 12", "lab start 23", "lab book 19", "lab book own-broker-on-kubernetes", "lab start 26", "lab start 03");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);

@@ -330,6 +330,28 @@ class RouteTest {
     }
 
     @Test
+    @DisplayName("makes no difference to this: the exam ends with the comparison with Kafka, and one offer to publish")
+    void endOfExam() throws IOException {
+        for (var route : List.of("short", "all", "scratch")) {
+            learner.progress().routeChosen(route);
+            assertEndOfExam();
+        }
+        passTheExam();
+        assertEndOfExam();
+        for (var lab : course.route(learner.progress()).orElseThrow().laterLabs()) {
+            finish(lab);
+            assertEndOfExam();
+        }
+    }
+
+    private void assertEndOfExam() {
+        var lines = FinaleAdvice.afterExam(LearnerContext.at(learner.repository(), Terminal.into(System.out)), true);
+
+        assertThat(String.join(" ", lines)).contains("with Kafka", "lab book 38").containsOnlyOnce("--publish")
+            .containsIgnoringWhitespaces("repeats the checks");
+    }
+
+    @Test
     @DisplayName("of a later release is read as the whole course")
     void unknown() {
         learner.progress().routeChosen("scenic");

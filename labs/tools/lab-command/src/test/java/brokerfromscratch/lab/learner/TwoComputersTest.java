@@ -52,7 +52,7 @@ class TwoComputersTest {
     void earned() throws Exception {
         quickTests(Verdict.Kind.PASSED);
         context.course().ownBrokerLabs().forEach(lab -> course.finish(lab.lab()));
-        ProgressUpdate.examinationPassed(context);
+        ProgressUpdate.examinationPassed(context, true);
         var screen = course.firstScreen();
         var pushed = Files.readString(record);
 
@@ -61,7 +61,7 @@ class TwoComputersTest {
 
         Passed.of(context).noteGreen(Stop.of(task)::equals);
         quickTests(Verdict.Kind.PASSED);
-        ProgressUpdate.examinationPassed(context);
+        ProgressUpdate.examinationPassed(context, true);
         assertThat(record).usingCharset(UTF_8).hasContent(pushed);
 
         Files.writeString(topics, Files.readString(topics).replace("return null;", "return Errors.NONE;"));

@@ -92,9 +92,6 @@ final class Examination {
         }
         say("%nPassed. Nothing was lost, doubled or reordered, nothing that was read has vanished, and each commit was kept.");
         tellOfCuts();
-        if (!command.contains("--command")) {
-            say("To publish your broker:  %s", command.replaceFirst(" check .*", " hand-in --publish ../my-broker"));
-        }
         return saved(PASSED);
     }
 
