@@ -36,7 +36,8 @@ public final class StreamsCommands {
         "windowstore.changelog.additional.retention.ms", Duration.ofDays(36_500).toMillis(),        // for made-up timestamps
         "session.timeout.ms", 10_000);                  // an instance that is closed stays in its group for this time
     /** The store in which a left or outer join of two streams keeps the records that have no partner yet. */
-    private static final Pattern OUTER_JOIN_STORE = Pattern.compile("KSTREAM-OUTERSHARED-.*|.*-(left|outer)-shared-join.*");
+    private static final Pattern OUTER_JOIN_STORE =
+        Pattern.compile("(KSTREAM-OUTERSHARED-\\d+|.*-(left|outer)-shared-join)-store");
 
     private StreamsCommands() {}
 
@@ -75,9 +76,7 @@ public final class StreamsCommands {
             Needs.STREAMS_WITH_SECOND_INSTANCE.check();
         }
         var config = new StreamsConfig(all);
-        if (storeNames(topics.description()).stream().anyMatch(OUTER_JOIN_STORE.asMatchPredicate())) {
-            requireNoOtherApplication(topology, config.getString(StreamsConfig.APPLICATION_ID_CONFIG));
-        }
+        warnOfSharedJoin(topology, config.getString(StreamsConfig.APPLICATION_ID_CONFIG));
         Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings"
             + (OwnBroker.isInUse() ? "" : "; see help(\"defaults\")"));
         topics.createMissing();
@@ -97,15 +96,20 @@ public final class StreamsCommands {
     }
 
     /** A left or outer join of two streams keeps its stream time in its processors' supplier, which all copies share. */
-    private static void requireNoOtherApplication(Topology topology, String id) {
-        for (var other : ShellCommands.background().instances) {
-            if (other.topology() == topology && !other.hasEnded() && !other.applicationId().equals(id)) {
-                throw new Refusal(
-                    "%s is running this topology, so %s would share its join's stream time.".formatted(other.applicationId(), id),
-                    "Close that application first, or build the topology again with a new StreamsBuilder.",
-                    "For a second instance, pass \"application.id=%s\".".formatted(other.applicationId()));
-            }
+    private static void warnOfSharedJoin(Topology topology, String id) {
+        var others = ShellCommands.background().instances.stream()
+            .filter(other -> other.topology() == topology && !other.hasEnded() && hasLeftOrOuterStreamJoin(other.description()))
+            .map(StreamsInstance::applicationId).filter(other -> !other.equals(id)).distinct().toList();
+        if (!others.isEmpty()) {
+            Screen.say("warning: %s shares the stream time of a left or outer join with %s", id, Screen.list(others));
+            Screen.say("  Each may lose an unmatched record, or report null for one that has a match.");
+            Screen.say("  To avoid that, build the topology again with a new StreamsBuilder.");
         }
+    }
+
+    /** Recognizes such a join by its store, because Kafka chooses the ending of that name even for a named join. */
+    static boolean hasLeftOrOuterStreamJoin(TopologyDescription description) {
+        return storeNames(description).stream().anyMatch(OUTER_JOIN_STORE.asMatchPredicate());
     }
 
     /** Prints the contents of each store of an instance that {@code streams(...)} has returned. */

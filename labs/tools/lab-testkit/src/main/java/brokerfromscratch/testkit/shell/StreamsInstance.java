@@ -16,6 +16,7 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.ThreadMetadata;
 import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /** A running topology. It reports its failures, and the records that Kafka Streams drops without an exception. */
@@ -61,6 +62,11 @@ final class StreamsInstance {
 
     Topology topology() {
         return topology;
+    }
+
+    /** Describes what this instance runs. Its builder may have added to {@link #topology} since the instance started. */
+    TopologyDescription description() {
+        return topics.description();
     }
 
     KafkaStreams streams() {

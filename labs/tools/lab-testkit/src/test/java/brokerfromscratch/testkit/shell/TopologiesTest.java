@@ -7,7 +7,6 @@ import static brokerfromscratch.testkit.shell.ShellCommands.topic;
 import static brokerfromscratch.testkit.shell.StreamsCommands.stores;
 import static brokerfromscratch.testkit.shell.StreamsCommands.streams;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -140,20 +139,67 @@ class TopologiesTest {
     }
 
     @Test
-    @DisplayName("with a left join of two streams as one application at a time, because they would share its stream time")
+    @DisplayName("whose left join another application is running, and warns that they share its stream time")
     void sharedStreamTime() throws Exception {
+        streams(joinDoors(builder));
+
+        streams(builder, "application.id=v2");
+        produceAlarmAndDoor();
+
+        assertThat(text()).containsSubsequence("warning: v2 shares", "with app-1", "unmatched", "null", "new StreamsBuilder");
+        assertThat(records("out")).extracting(ConsumerRecord::value).containsExactly("door open", "door open");
+    }
+
+    @ParameterizedTest(name = "with a new builder: {0}")
+    @ValueSource(booleans = {true, false})
+    @DisplayName("with a left join again, without a warning, if the builder is new or the first application is closed")
+    void ownStreamTime(boolean isNew) throws Exception {
+        var first = streams(joinDoors(builder));
+        produceAlarmAndDoor();
+        produce("doors", "c2", "open", 60_000L);
+        if (!isNew) {
+            first.close();
+        }
+
+        streams(isNew ? joinDoors(new StreamsBuilder()) : builder);
+
+        assertThat(text()).doesNotContain("warning:");
+        assertThat(records("out")).extracting(ConsumerRecord::value).containsExactly("door open", "door open");
+    }
+
+    @Test
+    @DisplayName("with a left join as a second instance of one application, without a warning")
+    void secondInstance() {
+        streams(joinDoors(builder));
+
+        streams(builder, "application.id=app-1");
+
+        assertThat(text()).doesNotContain("warning:");
+    }
+
+    @Test
+    @DisplayName("whose left join was added after the first application started, without a warning")
+    void addedJoin() throws Exception {
+        streams(countWords(builder));
+
+        streams(joinDoors(builder));
+        produceAlarmAndDoor();
+        produce("alarms", "c2", "too warm", 3_000L);
+        produce("doors", "c3", "open", 60_000L);
+
+        assertThat(text()).doesNotContain("warning:");
+        assertThat(records("out")).extracting(ConsumerRecord::value).containsExactly("door open", "door null");
+    }
+
+    private static StreamsBuilder joinDoors(StreamsBuilder builder) {
         var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(10));
         builder.stream("alarms").leftJoin(builder.stream("doors"), (alarm, door) -> "door " + door, window).to("out");
-        var first = streams(builder);
+        return builder;
+    }
+
+    private static void produceAlarmAndDoor() throws Exception {
         produce("alarms", "c1", "too warm", 1_000L);
         produce("doors", "c1", "open", 2_000L);
-        produce("doors", "c2", "open", 60_000L);
-
-        assertThatThrownBy(() -> streams(builder, "application.id=v2")).hasMessageContainingAll("app-1", "new StreamsBuilder");
-        first.close();
-        streams(builder, "application.id=v2");
-
-        assertThat(records("out")).extracting(ConsumerRecord::value).containsExactly("door open", "door open");
     }
 
     private static StreamsBuilder countWords(StreamsBuilder builder) {
