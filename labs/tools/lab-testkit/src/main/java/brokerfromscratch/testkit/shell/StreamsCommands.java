@@ -121,7 +121,7 @@ public final class StreamsCommands {
         var instance = ShellCommands.background().instances.stream().filter(each -> each.streams() == app).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("streams(...) has not started this instance on this cluster"));
         ShellCommands.background().report();
-        var names = storeNames(instance.topology().describe());
+        var names = storeNames(instance.description());
         if (app.state() != KafkaStreams.State.RUNNING) {
             Screen.say("the stores cannot be read, because this instance is in the state %s", app.state());
         } else if (names.isEmpty()) {

@@ -191,6 +191,17 @@ class TopologiesTest {
         assertThat(records("out")).extracting(ConsumerRecord::value).containsExactly("door open", "door null");
     }
 
+    @Test
+    @DisplayName("without the stores that are added to its builder later")
+    void addedStores() throws Exception {
+        var first = streams(countWords(builder));
+        produce("in", "to");
+
+        joinDoors(builder).build();
+
+        assertEachCounts("to = 1", first);
+    }
+
     private static StreamsBuilder joinDoors(StreamsBuilder builder) {
         var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(10));
         builder.stream("alarms").leftJoin(builder.stream("doors"), (alarm, door) -> "door " + door, window).to("out");
