@@ -2,6 +2,8 @@ package brokerfromscratch.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -57,8 +59,26 @@ class StreamsOnOwnBrokerTest {
 
         var said = typeTranscripts("23-tables-and-windows", "workbook.tables.HourlyAverages", "add");
 
-        assertThat(said).containsSubsequence("Yours in 12-word-count: nothing", "Yours in 23-tables-and-windows: HourlyAverages",
+        assertThat(said).doesNotContain("12-word-count").containsSubsequence("Yours in 23-tables-and-windows: HourlyAverages",
             "The rest of labs 12 and 23 is the finished code", "three nodes of your broker");
+    }
+
+    @Test
+    @DisplayName("the shell doesn't mention labs 12 and 23 before the learner has begun one")
+    void notBegun() throws IOException, InterruptedException {
+        var said = inLearnersShell(Files.createFile(folder.resolve("empty.jsh")));
+
+        assertThat(said).contains("three nodes of your broker").doesNotContain("Yours in", "labs 12 and 23");
+    }
+
+    @Test
+    @DisplayName("a learner who has started lab 12 but written nothing is told that our topology runs")
+    void onlyStarted() throws IOException, InterruptedException {
+        Progress.of(new Repository(SANDBOX)).started("12");
+
+        var said = inLearnersShell(Files.createFile(folder.resolve("empty.jsh")));
+
+        assertThat(said).contains("Yours in 12-word-count: nothing", "is the finished code").doesNotContain("Yours in 23");
     }
 
     /** Compares the answers with the chapter, makes sure that a class has a method that ours lacks, and returns all output. */

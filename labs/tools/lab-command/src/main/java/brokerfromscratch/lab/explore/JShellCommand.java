@@ -12,6 +12,7 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,24 +104,30 @@ public final class JShellCommand implements Callable<Integer> {
         }
     }
 
-    /** Compiles each lab by itself, so that a fault in one can't affect the other, and says whose code runs. */
+    /** Compiles each lab by itself, so that a fault in one can't affect the other. If a lab is begun, says whose code runs. */
     private static List<Path> learnersClasses(List<LayerLab> programs, OwnBrokerLab broker, Path work) {
         var folders = new ArrayList<Path>();
         var lines = new ArrayList<String>();
-        var isUntouched = true;
         for (var lab : programs.stream().filter(LayerLab::exists).toList()) {
             var mine = LearnerCode.ofCopy(lab, lab.sourceRoot(), step -> true, work.resolve(lab.folder()));
             if (mine.hasAny()) {
                 folders.add(mine.folder());
             }
-            lines.addAll(mine.byLab());
-            isUntouched &= !mine.hasAny() && mine.problems().isEmpty();
+            var isEdited = mine.hasAny() || !mine.problems().isEmpty();
+            if (isEdited || isSentHereBy(lab, broker)) {
+                lines.addAll(mine.byLab());
+            }
         }
-        if (!isUntouched || broker.lab().equals(COMPLETE_BROKER)) {
+        if (!lines.isEmpty()) {
             lines.add("The rest of %s is the finished code.".formatted(Course.inWords(STREAMS_LABS)));
             lines.forEach(line -> Terminal.ofThisProcess().say("%s", line));
         }
         return folders;
+    }
+
+    /** Returns true if the reader has started a lab whose chapter uses this broker's shell. */
+    private static boolean isSentHereBy(LayerLab lab, OwnBrokerLab broker) {
+        return broker.lab().equals(COMPLETE_BROKER) && Progress.of(lab.repository()).lab(lab.lab()).isStarted();
     }
 
     private int open(Repository repository, List<String> options) throws Exception {
