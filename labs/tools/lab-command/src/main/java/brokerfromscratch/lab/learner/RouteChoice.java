@@ -69,7 +69,7 @@ public record RouteChoice(LearnerContext context) {
             var labs = route.stops().stream().map(lab -> lab + Paragraph.NO_BREAK + context.course().lab(lab).name());
             entry(route.name(), chosen, labs.collect(Collectors.joining(", ")) + ". At the end, " + route.shows() + ".");
         }
-        entry(Course.NO_ROUTE, chosen, "Every lab, in the book's order.");
+        entry(Course.NO_ROUTE, chosen, "Every lab, beginning with the large broker's lab 00.");
         context.terminal().say("A finished lab counts on every route.");
         context.terminal().say("The scratch route has three paces: %s", LearnerContext.type("--pace"));
     }
