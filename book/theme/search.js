@@ -24,7 +24,7 @@ const scripts = new Map();
 
 /** @type {[RegExp, number][]} the kinds of sections that have the words of many questions, but seldom the answer */
 const WEIGHTS = [
-  [/^manuals\/CHANGELOG/, 0.2],
+  [/^manuals\/(CHANGELOG|labs\/UPDATING)/, 0.2],
   [/^small-broker\.html#|^(outline|further-reading|manuals)\.html|#manuals$/, 0.5],      // lists of other things
   [/^(?!chapters\/3[1-8]-).*#(step-|moment|solution|our-solution)/, 0.7]                  // one lab's code, in volume 2
 ];

@@ -37,7 +37,7 @@ final class ComparisonText {
         var hasNothingElse = lines.size() == 1;
         if (diagnosis.meetsRevisedPieces()) {
             lines.add("  Some pieces have changed since an earlier release, so they aren't compared.");
-            lines.add("  CHANGELOG.md lists them.");
+            lines.add("  labs/UPDATING.md links to a list of them.");
         } else if (hasNothingElse && !occasion.is(Occasion.Kind.COMPILE_ERROR)) {
             lines.add("  The code that the book gives you matches.");
         }

@@ -115,7 +115,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         var news = "This release has changed our code in %s. You can go on with the old code. "
             .formatted(names(project.outdated()));
         if (project.hasCodeBesideAnswers() && !project.isFromBeforeRecords()) {
-            terminal.highlight("%s", Paragraph.indented("", news + "CHANGELOG.md says what's new."));
+            terminal.highlight("%s", Paragraph.indented("", news + "See labs/UPDATING.md for the changes."));
             return;
         }
         terminal.highlight("%s", Paragraph.indented("", news + "To restore all given code and keep your answers:"));
