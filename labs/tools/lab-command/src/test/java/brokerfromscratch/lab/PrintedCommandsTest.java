@@ -54,10 +54,9 @@ class PrintedCommandsTest {
             .filter(command -> ONLY_FOR_BASH.matcher(QUOTED.matcher(command).replaceAll("")).find());
     }
 
-    /** The changelog quotes the commands of old releases. */
     private static Stream<File> pagesIn(File file) {
         var children = file.getName().matches("target|src|node_modules|\\.\\w.*") ? null : file.listFiles();
         return children != null ? Stream.of(children).flatMap(PrintedCommandsTest::pagesIn)
-            : Stream.of(file).filter(page -> page.getName().matches("(?!CHANGELOG).*\\.(md|adoc)"));
+            : Stream.of(file).filter(page -> page.getName().matches(".*\\.(md|adoc)"));
     }
 }
