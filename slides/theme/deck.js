@@ -51,3 +51,9 @@ if (deck.isReady()) {                     // this script may load after that eve
 
 // With ?print-pdf, all slides are visible, each on its own page.
 deck.on('pdf-ready', () => document.querySelectorAll('section').forEach(fit));
+
+// reveal.js ignores all keys while an input has the focus. So a slider keeps the focus only if it was reached by keyboard.
+document.addEventListener('pointerup', () => {
+  const slider = /** @type {HTMLInputElement | null} */ (document.querySelector('input[type=range]:focus'));
+  slider?.blur();
+});

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.PointerInput;
 
 @DisplayName("On the published site, a workshop's deck")
 @EnabledIf(value = "brokerfromscratch.browser.Browser#isInstalled",
@@ -24,6 +26,7 @@ import org.openqa.selenium.Keys;
 class WorkshopPageTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path DECKS = ROOT.resolve("book/target/site/slides");
+    private static final String CHALLENGE = "first-kill-common";
 
     private static Browser browser;
 
@@ -130,10 +133,49 @@ class WorkshopPageTest {
     @Test
     @DisplayName("has challenges that play without a server")
     void challenge() {
-        browser.open(DECKS.resolve("clusters.html").toUri() + "#/first-kill-common");
+        openChallenge();
 
         browser.click("section.present .main");
 
         browser.awaitText("section.present .main", "Kill broker 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MOUSE, 0, ARROW_RIGHT", "MOUSE, -200, PAGE_DOWN", "TOUCH, 0, PAGE_DOWN"})
+    @DisplayName("turns the page with a key after a click, a drag or a tap on a solution's slider")
+    void keysAfterSlider(PointerInput.Kind pointer, int dragY, Keys key) {
+        var slider = openSolution();
+
+        browser.actions().setActivePointer(pointer, pointer.name()).clickAndHold(slider).moveByOffset(0, dragY).release()
+            .perform();
+        Browser.eventually(() -> assertThat(slider.getDomProperty("value")).isNotEqualTo("0"));
+        browser.actions().sendKeys(key).perform();
+
+        assertThat(browser.run("return Reveal.getCurrentSlide().id")).isNotEqualTo(CHALLENGE);
+    }
+
+    @Test
+    @DisplayName("leaves the arrow keys to a slider that was reached with Tab")
+    void sliderByKeyboard() {
+        var slider = openSolution();
+        browser.run("arguments[0].previousElementSibling.focus()", slider);
+
+        browser.actions().sendKeys(Keys.TAB, Keys.ARROW_RIGHT, Keys.ARROW_RIGHT).perform();
+
+        assertThat(slider.getDomProperty("value")).isEqualTo("2");
+        assertThat(browser.run("return Reveal.getCurrentSlide().id")).isEqualTo(CHALLENGE);
+    }
+
+    /** Shows a challenge's solution, and returns its slider. */
+    private static WebElement openSolution() {
+        openChallenge();
+        browser.click("section.present .main");
+        browser.click("section.present .show-solution");
+        return (WebElement) browser.run("return document.querySelector('section.present .player input')");
+    }
+
+    private static void openChallenge() {
+        browser.open("about:blank");                // a new anchor alone wouldn't reload the deck
+        browser.open(DECKS.resolve("clusters.html").toUri() + "#/" + CHALLENGE);
     }
 }

@@ -18,6 +18,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.AddHasCdp;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.HttpCommandExecutor;
@@ -135,6 +136,11 @@ public final class Browser implements AutoCloseable {
 
     public void click(String selector) {
         eventually(() -> driver.findElement(By.cssSelector(selector + ":enabled")).click());
+    }
+
+    /** Begins a sequence of pointer moves and keys. The keys go to whichever element has the focus. */
+    public Actions actions() {
+        return new Actions(driver);
     }
 
     public void fill(String selector, String text) {
