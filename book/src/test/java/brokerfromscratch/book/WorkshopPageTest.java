@@ -166,6 +166,18 @@ class WorkshopPageTest {
         assertThat(browser.run("return Reveal.getCurrentSlide().id")).isEqualTo(CHALLENGE);
     }
 
+    @Test
+    @DisplayName("doesn't take a finger that drags a slider for a swipe to another slide")
+    void sliderByFinger() {
+        var slider = openSolution();
+
+        browser.actions().setActivePointer(PointerInput.Kind.TOUCH, "finger").clickAndHold(slider).moveByOffset(60, 0)
+            .moveByOffset(60, 0).release().perform();
+
+        Browser.eventually(() -> assertThat(slider.getDomProperty("value")).isNotEqualTo("0"));
+        assertThat(browser.run("return Reveal.getCurrentSlide().id")).isEqualTo(CHALLENGE);
+    }
+
     /** Shows a challenge's solution, and returns its slider. */
     private static WebElement openSolution() {
         openChallenge();

@@ -22,7 +22,7 @@ const PLAYER = `
   <div class="screen"></div>
   <div class="controls">
     <button class="play"><svg viewBox="0 0 16 16" aria-hidden="true"><path/></svg></button>
-    <input type="range" min="0" value="0" aria-label="Step" autocomplete="off">
+    <input type="range" min="0" value="0" aria-label="Step" autocomplete="off" data-prevent-swipe>
     <button class="back" aria-label="Back"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M10 3L5 8l5 5"/></svg></button>
     <button class="next">Next<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3l5 5-5 5"/></svg></button>
   </div>
