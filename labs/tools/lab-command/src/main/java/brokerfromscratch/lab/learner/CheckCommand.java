@@ -139,6 +139,9 @@ public final class CheckCommand implements Callable<Integer> {
             if (lab instanceof OwnBrokerLab own) {
                 own.differences(job.sources(), report, failed -> withOurAnswers(own, failed, engine, context))
                     .forEach(terminal::say);
+                if (route.isPresent() && own.shared().isEmpty()) {
+                    terminal.say("%nYour project is still empty. To get its first task: %s", LearnerContext.type("start"));
+                }
             }
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
