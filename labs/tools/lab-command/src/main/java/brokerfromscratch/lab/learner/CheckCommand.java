@@ -140,7 +140,7 @@ public final class CheckCommand implements Callable<Integer> {
                 own.differences(job.sources(), report, failed -> withOurAnswers(own, failed, engine, context))
                     .forEach(terminal::say);
                 if (route.isPresent() && own.shared().isEmpty()) {
-                    terminal.say("%nYour project is still empty. To get its first task: %s", LearnerContext.type("start"));
+                    terminal.say("%nYour project is still empty, so no check can pass yet.");
                 }
             }
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
