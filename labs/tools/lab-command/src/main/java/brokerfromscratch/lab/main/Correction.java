@@ -103,14 +103,24 @@ record Correction(LabWords typed, LearnerContext context) {
         return forLab(context.course().ownBrokerLab(task.lab()));
     }
 
-    /** A step can have several tasks, so its next hint can be our answer to another one. {@code --all} shows no new answer. */
     private Stream<String> forStepOf(Piece task) {
         return switch (typed.command()) {
-            case "hint" -> offer("For its step's hints, but no answer that you haven't seen", task.lab(), task.step())
-                .map(line -> typed.has("--all") ? line : line + " --all");
+            case "hint" -> forHintOn(task);
             case "solution" -> offer("For its whole step, with our answer to each task in it", task.lab(), task.step());
             default -> offer("For its step", task.lab(), task.step());
         };
+    }
+
+    /**
+     * Task by task, a step's next hint can be our answer to another task, which {@code --all} holds back. At the other paces,
+     * that option would show the last hint, too, which is almost the code.
+     */
+    private Stream<String> forHintOn(Piece task) {
+        if (!context.hasPace(Pace.TASKS)) {
+            return offer("For its step", task.lab(), task.step());
+        }
+        return offer("For the hint on its step's first open task", task.lab(), task.step())
+            .map(line -> typed.has("--all") ? line : line + " --all");
     }
 
     private Stream<String> forLab(CourseLab lab) {

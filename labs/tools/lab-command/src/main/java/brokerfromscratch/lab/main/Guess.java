@@ -35,7 +35,7 @@ record Guess(String word, LearnerContext context) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "test", "tests", "verify", "validate" -> "To test your code: " + type("check");
             case "skip" -> toSkip(lab);
-            case "stuck", "hints", "tip" -> "For a hint: " + type(isByTasks(lab) ? "hint --all" : "hint");
+            case "stuck", "hints", "tip" -> isByTasks(lab) ? "For hints: " + type("hint --all") : "For a hint: " + type("hint");
             case "answer", "solve" -> "To see our code: " + type("solution");
             case "undo", "restart", "revert" -> "To begin a task or a lab again: " + type("reset --help");
             case "submit" -> "To hand in your work: " + type("hand-in");

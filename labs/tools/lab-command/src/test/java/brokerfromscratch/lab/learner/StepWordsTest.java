@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.main.TypedCommand;
+import brokerfromscratch.lab.project.Pace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,6 +97,14 @@ class StepWordsTest {
         type(offered);
 
         assertThat(type(offered).output()).contains("Hint 1").doesNotContain("Our answer");
+    }
+
+    @Test
+    @DisplayName("get one hint at a time at another pace, because a step's last hint is almost the code")
+    void hintLineByLine(@TempDir Path other) throws Exception {
+        OwnBrokerTest.course(other).progress().paceChosen(Pace.LINES);
+
+        assertThat(TypedCommand.in(other, "hint", "requireNext").output()).endsWith(" hint 33 3\n");
     }
 
     @Test
