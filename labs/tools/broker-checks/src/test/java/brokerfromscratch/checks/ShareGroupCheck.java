@@ -16,6 +16,7 @@ import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.PublicProtocol;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -223,11 +224,16 @@ class ShareGroupCheck {
     @DisplayName("remembers what was accepted and released when its broker restarts")
     void survivesARestart(Cluster cluster) {
         queue.add("a", "b", "c");
+        var errors = new ArrayList<Exception>();
+        // Closing sends the acknowledgements. After a commitSync, a client that fetches ahead could take a and c again.
         try (var worker = queue.worker(3)) {
+            worker.setAcknowledgementCommitCallback((offsets, errorOrNull) -> errors.add(errorOrNull));
             var taken = take(worker);
+            worker.acknowledge(taken.get(0), RELEASE);
             worker.acknowledge(taken.get(1), ACCEPT);
-            assertThat(finish(worker, List.of(taken.get(0), taken.get(2)), RELEASE)).isEmpty();
+            worker.acknowledge(taken.get(2), RELEASE);
         }
+        assertThat(errors).containsOnlyNulls();
         cluster.restart(cluster.onlyBroker());
 
         assertThat(workAlone(2)).containsExactly("a2", "c2");
