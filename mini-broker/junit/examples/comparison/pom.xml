@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>19-SNAPSHOT</version>
+          <version>20-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
