@@ -3,7 +3,6 @@ package brokerfromscratch.lab;
 import brokerfromscratch.brokers.machine.Processes;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -87,24 +86,7 @@ public final class ChildProcess {
 
     /** Runs an interactive program. Only that program reacts to Ctrl-C. */
     public static int runInteractive(List<String> command) throws IOException, InterruptedException {
-        leaveInterruptsToTheChild();
+        Signals.handle("INT", () -> { });           // if we ignored the signal instead, the child would inherit that
         return run(command);
-    }
-
-    /**
-     * The JDK has no supported way to do this, so it uses sun.misc.Signal. The handler does nothing; if the signal were ignored,
-     * the child would inherit that.
-     */
-    private static void leaveInterruptsToTheChild() {
-        try {
-            var signal = Class.forName("sun.misc.Signal");
-            var handler = Class.forName("sun.misc.SignalHandler");
-            var nothing = Proxy.newProxyInstance(handler.getClassLoader(), new Class<?>[] {handler},
-                (proxy, method, arguments) -> null);
-            var interrupt = signal.getConstructor(String.class).newInstance("INT");
-            signal.getMethod("handle", signal, handler).invoke(null, interrupt, nothing);
-        } catch (ReflectiveOperationException e) {
-            // then Ctrl-C ends both, as it does with most programs
-        }
     }
 }
