@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.Signals;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A pause of the lab command")
@@ -20,12 +25,13 @@ class PausesTest {
     private final AtomicLong nowMs = new AtomicLong();
 
     @Test
-    @DisplayName("counts if it lasts more than five seconds")
+    @DisplayName("counts without a signal if it lasts more than five seconds, but may be a jump of the clock")
     void longPause() {
         try (var pauses = Pauses.fromNow(nowMs::get)) {
             nowMs.addAndGet(5_001);
 
-            assertThatThrownBy(pauses::requireNone).isInstanceOf(NotJudged.class).hasMessageContaining("paused for 5 s");
+            assertThatThrownBy(pauses::requireNone).isInstanceOf(NotJudged.class)
+                .hasMessageContainingAll("paused for 5 s", "clock may have jumped");
         }
     }
 
@@ -37,6 +43,28 @@ class PausesTest {
 
             assertThatCode(pauses::requireNone).doesNotThrowAnyException();
         }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no SIGCONT")
+    @DisplayName("counts after SIGCONT, however short it was, for all runs that had begun and for no later one")
+    void resumed() throws IOException {
+        try (var first = Pauses.fromNow(nowMs::get); var second = Pauses.fromNow(nowMs::get)) {
+            Processes.run(List.of("/bin/sh", "-c", "kill -s CONT " + ProcessHandle.current().pid()));
+
+            await().untilAsserted(() -> assertThatThrownBy(first::requireNone).isInstanceOf(NotJudged.class));
+            try (var later = Pauses.fromNow(nowMs::get)) {
+                assertThatCode(later::requireNone).doesNotThrowAnyException();
+            }
+            nowMs.addAndGet(70_000);
+            assertThatThrownBy(second::requireNone).hasMessageContaining("the run was paused").hasMessageNotContaining("clock");
+        }
+    }
+
+    @Test
+    @DisplayName("can be watched for on a system that lacks the signal")
+    void unknownSignal() {
+        assertThatCode(() -> Signals.handle("UNKNOWN", () -> { })).doesNotThrowAnyException();
     }
 
     @Test
