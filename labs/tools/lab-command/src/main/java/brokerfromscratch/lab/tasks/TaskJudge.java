@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  * our answers stand in for the other tasks that are open or wrong. Not thread-safe.
  */
 public final class TaskJudge {
+    private static final String UNFINISHED = "the run may have been paused, or the computer was busy";
+
     private final OwnBrokerLab lab;
     private final Path work;
     private final List<Piece> tasks;
@@ -64,7 +66,7 @@ public final class TaskJudge {
 
     /**
      * Runs the quick tests of the tasks that the reader has written. Returns false if they could not finish, for example because
-     * the computer is busy.
+     * the run was paused or the computer is busy.
      */
     public boolean test() throws IOException {
         try {
@@ -176,7 +178,7 @@ public final class TaskJudge {
         var hasOwnDesign = hasOwnDesign();
         return tasks.stream().map(task -> switch (project.state(task)) {
             case READERS -> !isReaders(task) ? TaskResult.of(task, State.FILLED_IN_BY_US, TaskResult.CHANGED)
-                : tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, "its test did not finish"));
+                : tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, UNFINISHED));
             case OURS -> TaskResult.of(task, State.FILLED_IN_BY_US,
                 project.given(task) != null ? "" : "the same code as in the book; it may have been typed");
             case OPEN -> TaskResult.of(task, State.OPEN, "");
