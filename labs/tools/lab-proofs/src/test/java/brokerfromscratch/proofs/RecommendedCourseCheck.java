@@ -114,6 +114,19 @@ class RecommendedCourseCheck {
     }
 
     @Test
+    @Tag("long")
+    @DisplayName("the quick tests of a later step or lab say where the project is")
+    void laterStep() throws IOException {
+        var where = "Your project is at step 31.2";
+        start();
+
+        assertThat(lab(3, "check", "33", "1", "--rules")).contains(where).doesNotContain("own design");
+        assertThat(lab(3, "check", "33", "--rules")).contains(where).doesNotContain("own design");
+        assertThat(lab(1, "check", "31", "--rules")).doesNotContain(where);
+        assertThat(lab(3, "check", "33", "1", "--rules", "--sources", PROJECT + "/src/main/java")).contains("own design");
+    }
+
+    @Test
     @DisplayName("our finished broker passes the quick tests of all tasks and of the given code")
     void ourAnswers() throws IOException {
         var repository = new Repository(root);

@@ -23,6 +23,7 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
+import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.rules.Verdict;
@@ -140,7 +141,7 @@ public final class CheckCommand implements Callable<Integer> {
                 own.differences(job.sources(), report, failed -> withOurAnswers(own, failed, engine, context))
                     .forEach(terminal::say);
                 if (route.isPresent() && own.shared().isEmpty()) {
-                    terminal.say("%nYour project is still empty, so no check can pass yet.");
+                    terminal.say("%n%s", TaskRoute.STILL_EMPTY);
                 }
             }
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
@@ -193,6 +194,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (tasks != null && tasks.isEmpty()) {
             terminal.say("Step %d has no task. For the quick tests of the whole lab: %s", step,
                 LearnerContext.type("check", lab.lab(), RulesRun.OPTION));
+            remarkIfAhead(lab, step, context).ifPresent(remark -> terminal.say("%n%s", remark));
             return NotJudged.EXIT_CODE;
         }
         try (var tests = new RulesRun(repository, job, lab::pieces)) {
@@ -200,7 +202,7 @@ public final class CheckCommand implements Callable<Integer> {
             OurAnswersTrial.Tests<RulesReport> chosenTests =
                 folder -> tasks == null ? tests.ofLab(folder, number) : tests.ofTasks(folder, tasks);
             var report = chosenTests.on(job.sources());
-            report.lines().forEach(line -> terminal.say("%s", line));
+            sayVerdicts(report, lab, context);
             if (isOfProject()) {
                 TaskHelp.whereToReadOn(TaskHelp.solvedIn(report, passed.join().project())).forEach(terminal::say);
             }
@@ -221,6 +223,21 @@ public final class CheckCommand implements Callable<Integer> {
             }
             return report.exitCode();
         }
+    }
+
+    /** Task by task, the project's step explains why tests can't run, so the report's advice for the other paces is left out. */
+    private void sayVerdicts(RulesReport report, OwnBrokerLab lab, LearnerContext context) {
+        var neededForLab = report.isAllForLater() ? lab.file().steps().size() : 1;
+        var remark = report.compiles() ? remarkIfAhead(lab, step == null ? neededForLab : step, context)
+            : Optional.<String>empty();
+        var lines = remark.isPresent() && report.isAllForLater() ? List.of("No test could run.") : report.lines();
+        lines.forEach(context.terminal()::say);
+        remark.ifPresent(text -> context.terminal().say("%n%s", text));
+    }
+
+    private Optional<String> remarkIfAhead(OwnBrokerLab lab, int checkedStep, LearnerContext context) {
+        return TaskRoute.through(lab, context).filter(any -> isOfProject())
+            .flatMap(route -> route.remarkIfBefore(new Stop(Integer.parseInt(lab.lab()), checkedStep)));
     }
 
     private boolean isOfProject() {

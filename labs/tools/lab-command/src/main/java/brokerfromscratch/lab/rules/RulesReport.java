@@ -49,13 +49,18 @@ public record RulesReport(Optional<Problem> problem, List<Verdict> verdicts) {
         return tests(Kind.PASSED).isEmpty() ? NotJudged.EXIT_CODE : 0;
     }
 
+    /** Returns true if no test could run, and none is for a task that the project has been given. */
+    public boolean isAllForLater() {
+        return exitCode() == NotJudged.EXIT_CODE && !hasUntested();
+    }
+
     /** Returns what {@code lab check --rules} prints. */
     public List<String> lines() {
         if (!compiles()) {
             return Stream.concat(Stream.of(problem.get().heading()), problem.get().details().stream()).toList();
         }
         var skipped = tests(Kind.CANNOT_RUN);
-        if (exitCode() == NotJudged.EXIT_CODE && !hasUntested()) {
+        if (isAllForLater()) {
             return skipped.isEmpty() ? List.of("There is no quick test for this.")
                 : List.of("No test could run: the first one " + needOf(skipped) + ", as written in the guided way.",
                     "If you use your own design, leave out --rules.");

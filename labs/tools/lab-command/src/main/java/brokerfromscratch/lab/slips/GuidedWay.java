@@ -67,7 +67,7 @@ public final class GuidedWay {
             throws IOException {
         var tooEarly = supplied.map(Supplied::step).filter(step -> isAhead(occasion, step));
         if (tooEarly.isPresent()) {
-            return List.of("Your project is at step %s, and this check is for a later step.".formatted(tooEarly.get()));
+            return List.of(remarkOnLaterStep(tooEarly.get()));
         }
         var files = Outline.of(OwnBrokerSource.read(sources).files().entrySet().stream()
             .map(file -> new Source(file.getKey().replaceFirst(".*/", ""), file.getValue())).toList());
@@ -86,6 +86,10 @@ public final class GuidedWay {
         }
         var diagnosis = new Diagnosis(this, matching, new Comparison(this, files, matching, revised), occasion);
         return new AnswerAdvice(diagnosis, supplied).insteadOfComparison().orElseGet(() -> text.of(diagnosis));
+    }
+
+    public static String remarkOnLaterStep(Stop project) {
+        return "Your project is at step %s, and this check is for a later step.".formatted(project);
     }
 
     /** Returns true if a check has failed whose code hasn't been supplied yet. That says nothing about the reader's own. */

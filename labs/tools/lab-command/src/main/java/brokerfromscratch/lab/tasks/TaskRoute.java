@@ -20,6 +20,7 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.slips.GuidedWay;
 import brokerfromscratch.lab.tasks.Outlook.Way;
 import java.io.IOException;
 import java.util.List;
@@ -31,6 +32,8 @@ import java.util.Set;
  * {@code lab check} runs the stock clients. Where it goes next depends only on the project and its record.
  */
 public final class TaskRoute {
+    public static final String STILL_EMPTY = "Your project is still empty, so no check can pass yet.";
+
     private final LearnerContext context;
     private final Progress progress;
     private final OwnBrokerProject shared;
@@ -105,6 +108,15 @@ public final class TaskRoute {
     /** Returns the same step, unless the project has all the code of this lab. The later steps can't pass yet. */
     public Optional<Integer> lastCheckableStep(CourseLab lab) {
         return stepIn(lab.lab()).filter(step -> step < lab.file().steps().size());
+    }
+
+    /** Returns a sentence that says where the project is; empty if it has reached this step, or has none of our code. */
+    public Optional<String> remarkIfBefore(Stop checked) {
+        if (shared.isEmpty()) {
+            return Optional.of(STILL_EMPTY);
+        }
+        return Optional.of(here()).filter(here -> !here.equals(Stop.BEGINNING) && here.comesBefore(checked))
+            .map(GuidedWay::remarkOnLaterStep);
     }
 
     /** Returns {@code 2 of 5 tasks}. It counts the learner's own answers that have passed their quick tests. */
