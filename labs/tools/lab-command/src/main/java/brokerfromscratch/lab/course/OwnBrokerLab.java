@@ -99,7 +99,8 @@ public final class OwnBrokerLab extends CourseLab {
     /** Says how to begin without the steps before, if the learner has not done them. */
     private void offerOurs(int step, Terminal terminal) {
         if (shared.isEmpty() && (step > 1 || Integer.parseInt(lab()) != OwnBrokerSource.FIRST_LAB)) {
-            terminal.say("%nYour project is empty, but this step builds on the earlier ones.");
+            terminal.say("");
+            terminal.say("Your project is empty, but this step builds on the earlier ones.");
             terminal.say("Begin with %s, or take our code for them: %s", LearnerContext.type("start", OwnBrokerSource.FIRST_LAB),
                 LearnerContext.type("start", lab(), step, "--ours"));
         }
