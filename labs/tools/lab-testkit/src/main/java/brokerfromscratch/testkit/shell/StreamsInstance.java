@@ -100,7 +100,7 @@ final class StreamsInstance {
         }
         if (commitIntervalMs > LONGEST_INTERVAL_AWAITED_MS && !isRareCommitExplained) {
             isRareCommitExplained = true;
-            Screen.say(applicationId + " commits rarely, so commands do not wait for it; watch(seconds) lets time pass");
+            Screen.say("%s commits rarely, so commands do not wait for it; watch(seconds) lets time pass", applicationId);
         }
         var drops = streams.metrics().values().stream().filter(each -> each.metricName().name().equals("dropped-records-total"))
             .mapToLong(each -> ((Number) each.metricValue()).longValue()).sum();
