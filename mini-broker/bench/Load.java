@@ -72,10 +72,12 @@ final class Load implements AutoCloseable {
         if (done.add("stored")) {
             create("stored", 6, 0);
             try (var producer = producer(Map.of("batch.size", 65_536))) {
+                awaitFirstRecords(producer, "stored", 6);
                 send(producer, "stored", bytes / 1024, 1024);
             }
         }
         try (var consumer = consumer("stored", 6, 10)) {
+            consumer.assignment().forEach(partition -> consumer.seek(partition, 1));       // the first records aren't measured
             return cluster.proc().cpuSecondsPerGib(bytes, () -> receive(consumer, bytes / 1024));
         }
     }
@@ -306,11 +308,16 @@ final class Load implements AutoCloseable {
             var topic = create(purpose + "-" + topicsCreated++, partitions, 0);
             topics.put(purpose, topic);
             producers.put(topic, producer(settings));
-            for (var sent : IntStream.range(0, partitions).mapToObj(i -> producers.get(topic).send(record(topic, i))).toList()) {
-                sent.get();
-            }
+            awaitFirstRecords(producers.get(topic), topic, partitions);
         }
         return topics.get(purpose);
+    }
+
+    /** Writes one record to each partition and waits for it, because a new topic can be listed before it accepts records. */
+    private static void awaitFirstRecords(KafkaProducer<byte[], byte[]> producer, String topic, int partitions) throws Exception {
+        for (var sent : IntStream.range(0, partitions).mapToObj(i -> producer.send(record(topic, i))).toList()) {
+            sent.get();
+        }
     }
 
     /** Creates a topic that is on all nodes, and waits until all are in sync. The leaders go round, from the given one. */
