@@ -210,7 +210,7 @@ public final class GradeCommand implements Callable<Integer> {
     private int summary(List<Grade> grades, Term term, Repository repository, Terminal terminal) {
         var counts = grades.stream().collect(Collectors.groupingBy(Grade::state, TreeMap::new, Collectors.counting()));
         terminal.say("");
-        counts.forEach((state, count) -> terminal.tell(state.inWords(), "%d", count));
+        counts.forEach((state, count) -> tellCount(state, count, terminal));
         for (var graded : grades.stream().map(Grade::lab).distinct().sorted().toList()) {
             tellWho("missing", graded + ": ", term, row -> row.grade().lab().equals(graded)
                 && row.grade().state() == Grade.State.MISSING, terminal);
@@ -238,6 +238,13 @@ public final class GradeCommand implements Callable<Integer> {
         writeImports(grades, term, terminal);
         tellWhatCounts(grades, term, terminal);
         return counts.containsKey(Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
+    }
+
+    private static void tellCount(Grade.State state, long count, Terminal terminal) {
+        terminal.tell(state.inWords(), "%d", count);
+        if (state == Grade.State.RUN_AGAIN) {
+            terminal.tell("", "The run may have been paused, or the computer was busy. The page has the details.");
+        }
     }
 
     private static void tellWhoWrote(Term.Row row, Terminal terminal) {
