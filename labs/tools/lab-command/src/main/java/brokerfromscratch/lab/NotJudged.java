@@ -14,6 +14,11 @@ public final class NotJudged extends LabException {
         super(message, cause);
     }
 
+    /** Returns the cause alone, without the message's opening words and its advice, for a row in a table. */
+    public String reason() {
+        return getMessage().replaceFirst("^your code was not judged(, because|:) ", "").split("\\. |\\.?\\R|\\.$", 2)[0];
+    }
+
     /** @param what did not happen during this time */
     public static NotJudged busy(String what, long afterMs) {
         return new NotJudged(("your code was not judged, because the computer is busy: %s within %d s. "

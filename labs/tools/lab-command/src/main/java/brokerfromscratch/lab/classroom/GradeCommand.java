@@ -243,7 +243,7 @@ public final class GradeCommand implements Callable<Integer> {
     private static void tellCount(Grade.State state, long count, Terminal terminal) {
         terminal.tell(state.inWords(), "%d", count);
         if (state == Grade.State.RUN_AGAIN) {
-            terminal.tell("", "The run may have been paused, or the computer was busy. The page has the details.");
+            terminal.tell("", "This can happen after a pause or on a busy computer, for example. The page has the details.");
         }
     }
 

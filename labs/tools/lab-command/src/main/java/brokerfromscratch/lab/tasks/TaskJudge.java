@@ -33,8 +33,6 @@ import java.util.stream.Stream;
  * our answers stand in for the other tasks that are open or wrong. Not thread-safe.
  */
 public final class TaskJudge {
-    private static final String UNFINISHED = "the run may have been paused, or the computer was busy";
-
     private final OwnBrokerLab lab;
     private final Path work;
     private final List<Piece> tasks;
@@ -42,6 +40,7 @@ public final class TaskJudge {
     private final Set<String> broken = new HashSet<>();                     // paths of the files that ours stand in for
     private ReaderProject project;                                          // null if the sources exceed our limits
     private String whyUnread;
+    private String whyUntested = "its test did not finish";
 
     /**
      * @param sources a folder such as {@code src/main/java}, which is only read
@@ -73,6 +72,7 @@ public final class TaskJudge {
             solvedOf(project == null ? List.of() : matching(tasks, this::isReaders));
             return true;
         } catch (NotJudged e) {
+            whyUntested = e.reason();
             return false;
         }
     }
@@ -178,7 +178,7 @@ public final class TaskJudge {
         var hasOwnDesign = hasOwnDesign();
         return tasks.stream().map(task -> switch (project.state(task)) {
             case READERS -> !isReaders(task) ? TaskResult.of(task, State.FILLED_IN_BY_US, TaskResult.CHANGED)
-                : tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, UNFINISHED));
+                : tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, whyUntested));
             case OURS -> TaskResult.of(task, State.FILLED_IN_BY_US,
                 project.given(task) != null ? "" : "the same code as in the book; it may have been typed");
             case OPEN -> TaskResult.of(task, State.OPEN, "");

@@ -36,6 +36,17 @@ class PausesTest {
     }
 
     @Test
+    @DisplayName("is named without the advice beside an untested task")
+    void reason() {
+        try (var pauses = Pauses.fromNow(nowMs::get)) {
+            nowMs.addAndGet(8_000);
+
+            assertThatThrownBy(pauses::requireNone).isInstanceOfSatisfying(NotJudged.class, thrown -> assertThat(thrown.reason())
+                .isEqualTo("the run may have been paused for 8 s, or the computer's clock may have jumped"));
+        }
+    }
+
+    @Test
     @DisplayName("isn't the sum of shorter delays, so a long run on a busy computer is judged")
     void shortDelays() {
         try (var pauses = Pauses.fromNow(() -> nowMs.addAndGet(5_000))) {
