@@ -228,8 +228,8 @@ public final class CheckCommand implements Callable<Integer> {
     /** Task by task, the project's step explains why tests can't run, so the report's advice for the other paces is left out. */
     private void sayVerdicts(RulesReport report, OwnBrokerLab lab, LearnerContext context) {
         var neededForLab = report.isAllForLater() ? lab.file().steps().size() : 1;
-        var remark = report.compiles() ? remarkIfAhead(lab, step == null ? neededForLab : step, context)
-            : Optional.<String>empty();
+        var mayLackCode = report.compiles() && (report.exitCode() != 0 || report.has(Verdict.Kind.CANNOT_RUN));
+        var remark = mayLackCode ? remarkIfAhead(lab, step == null ? neededForLab : step, context) : Optional.<String>empty();
         var lines = remark.isPresent() && report.isAllForLater() ? List.of("No test could run.") : report.lines();
         lines.forEach(context.terminal()::say);
         remark.ifPresent(text -> context.terminal().say("%n%s", text));
