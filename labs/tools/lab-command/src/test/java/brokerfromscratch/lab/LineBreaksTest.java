@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Without arguments, {@link Terminal#say} prints its text as it is, because that text may be a user's. */
 @DisplayName("A format's line break")
 class LineBreaksTest {
-    private static final String NOT_OURS = ".*/(target|node_modules|labs/\\d[^/]*/src/main)";
+    private static final Path LAB_FILES = Path.of("src/main/resources/brokerfromscratch/lab/course/shipped-files.txt");
     /** The beginnings of findings that are formatted in a way that this test can't see. */
     private static final List<String> FORMATTED_ELSEWHERE = List.of("Examination.java: say(",
         "GradeCommand.java: static final String WARNING", "LessonRules.java: source.wrong(",
@@ -37,14 +37,13 @@ class LineBreaksTest {
     @DisplayName("is formatted wherever our sources have one")
     void sources() throws IOException {
         var sources = new ArrayList<Path>();
-        for (var source : Stream.of("book", "labs", "mini-broker", "solutions")
-                .flatMap(folder -> sourcesIn(new File("../../..", folder))).toList()) {
+        for (var source : ourSources()) {
             if (hasLineBreak(EditorText.decoded(Files.readAllBytes(source))) && !source.endsWith("LineBreaksTest.java")) {
                 sources.add(source);
             }
         }
 
-        assertThat(sources).anyMatch(source -> source.endsWith("CheckCommand.java"));
+        assertThat(sources).extracting(source -> source.getFileName().toString()).contains("CheckCommand.java", "ItBreaks.java");
         assertThat(unformattedIn(sources)).filteredOn(found -> FORMATTED_ELSEWHERE.stream().noneMatch(found::startsWith))
             .as("these would be printed raw: call formatted() on the text, or print two lines").isEmpty();
     }
@@ -114,8 +113,15 @@ class LineBreaksTest {
         };
     }
 
+    /** A lab's folder can hold a learner's code and tests, so only the files that we have shipped count there. */
+    private static List<Path> ourSources() throws IOException {
+        var ofLabs = Files.readAllLines(LAB_FILES).stream().map(line -> line.split(" ")[0]);
+        return Stream.concat(Stream.of("book", "labs/tools", "mini-broker", "solutions"), ofLabs)
+            .map(path -> new File("../../..", path)).filter(File::exists).flatMap(LineBreaksTest::sourcesIn).toList();
+    }
+
     private static Stream<Path> sourcesIn(File file) {
-        var children = file.getPath().replace('\\', '/').matches(NOT_OURS) ? null : file.listFiles();
+        var children = file.getName().matches("target|node_modules") ? null : file.listFiles();
         return children != null ? Stream.of(children).flatMap(LineBreaksTest::sourcesIn)
             : Stream.of(file).filter(any -> file.getName().endsWith(".java")).map(File::toPath);
     }
