@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>20-SNAPSHOT</version>
+          <version>21-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

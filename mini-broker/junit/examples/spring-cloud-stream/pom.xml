@@ -26,7 +26,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>20-SNAPSHOT</version>
+      <version>21-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
