@@ -215,7 +215,8 @@ final class Lab implements Callable<Integer> {
     @Command(description = {"Prints a bash and zsh script that completes commands and options when you press Tab.",
         "In this terminal: eval \"$$(./lab completion)\""})
     private int completion() {
-        System.out.print(AutoComplete.bash("lab", spec.commandLine()));
+        // The script calls compopt only if it exists. This alias would pretend so in zsh, but doesn't apply within an eval.
+        System.out.print(AutoComplete.bash("lab", spec.commandLine()).replace("  alias compopt=complete\n", ""));
         return 0;
     }
 }

@@ -139,6 +139,14 @@ class LabTest {
     }
 
     @Test
+    @DisplayName("prints a completion script without the alias that breaks it in zsh")
+    void completion() {
+        assertThat(Lab.execute("completion")).isZero();
+
+        assertThat(text(out)).contains("type compopt").doesNotContain("alias compopt");
+    }
+
+    @Test
     @DisplayName("still knows the commands of its first version, or says in one line what to use instead")
     void formerCommands() {
         var exitCode = Lab.execute("list", "--all");
