@@ -72,6 +72,7 @@ class QuickTestsTest {
     @CsvSource(delimiter = '|', textBlock = """
         synchronized (Replication.class) { while (true) { } }                              | at Replication.onRefused
         while (true) { System.out.println("again"); }                                      | printed more than
+        while (true) { org.slf4j.LoggerFactory.getLogger("mine").info("again".repeat(99)); } | didn't return
         var all = new java.util.LinkedList<long[]>(); while (true) { all.add(new long[999]); } | emory
         System.exit(0);                                                                    | exit code 0
         System.err.println("goodbye"); Runtime.getRuntime().halt(7);                       | printed: goodbye
@@ -94,6 +95,23 @@ class QuickTestsTest {
         var report = tests.ofTasks(write(with(REFUSED, body)), List.of(REFUSED));
 
         assertThat(report.failures()).contains("my guess", "at Replication.onRefused");
+    }
+
+    @Test
+    @DisplayName("shows what a wrong answer logs among its printed lines, from info up, but nothing of Kafka's")
+    void logged() throws IOException {
+        var body = Task.bodyOf("""
+            var mine = org.slf4j.LoggerFactory.getLogger("mine");
+            mine.debug("too fine");
+            mine.info("first");
+            System.out.println("second");
+            org.slf4j.LoggerFactory.getLogger(org.apache.kafka.common.Node.class).error("not mine");
+            org.slf4j.LoggerFactory.getLogger(getClass()).error("third");""");
+
+        var report = tests.ofTasks(write(with(REFUSED, body)), List.of(REFUSED));
+
+        assertThat(report.failures()).doesNotContain("too fine", "not mine")
+            .containsSubsequence("printed: INFO mine - first", "printed: second", "printed: ERROR Replication - third");
     }
 
     @Test

@@ -40,6 +40,7 @@ final class RulesWatchdog {
     private final class Running {
         final LearnerStackTrace learner;
         final AtomicLong printed = new AtomicLong();
+        final AtomicLong printedOrLogged = new AtomicLong();
         private final CheckTime time = new CheckTime();
         private long nanos;
         private long learnersNanos;
@@ -80,9 +81,14 @@ final class RulesWatchdog {
         }).scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
+    /** Returns the stream for log lines. They appear among the printed ones, but no amount of them fails a test. */
+    PrintStream log() {
+        return new PrintStream(new Output(null), true, StandardCharsets.UTF_8);
+    }
+
     void begin(LearnerStackTrace learner) {
         var test = new Running(learner);
-        var output = new PrintStream(new Output(test.printed), true, StandardCharsets.UTF_8);
+        var output = new PrintStream(new Output(test), true, StandardCharsets.UTF_8);
         System.setOut(output);
         System.setErr(output);
         reserve = new byte[RESERVE_BYTES];
@@ -129,12 +135,12 @@ final class RulesWatchdog {
         }
     }
 
-    /** Sends the beginning of what one test prints, and counts all of it. */
+    /** Sends the beginning of a test's output, and counts all that it prints. */
     private final class Output extends OutputStream {
-        private final AtomicLong printed;
+        private final Running owner;                // null for the log, which all tests share
 
-        Output(AtomicLong printed) {
-            this.printed = printed;
+        Output(Running owner) {
+            this.owner = owner;
         }
 
         @Override
@@ -144,9 +150,15 @@ final class RulesWatchdog {
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
-            var room = SENT_BYTES - printed.getAndAdd(length);
             var test = running.get();
-            if (room > 0 && test != null && test.printed == printed) {
+            if (test == null || owner != null && owner != test) {
+                return;
+            }
+            if (owner != null) {
+                owner.printed.addAndGet(length);
+            }
+            var room = SENT_BYTES - test.printedOrLogged.getAndAdd(length);
+            if (room > 0) {
                 send.accept(new RulesMessage.Printed(Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length))));
             }
         }
