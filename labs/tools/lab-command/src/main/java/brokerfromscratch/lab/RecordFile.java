@@ -32,11 +32,19 @@ public final class RecordFile {
 
     /** Replaces or creates a file in one step, so that neither a reader nor an interrupted run finds half of it. */
     public static void replace(Path file, byte[] content) throws IOException {
+        replace(file, content, () -> { });
+    }
+
+    /** @param lastLook runs immediately before each attempt, and can prevent it with an exception */
+    public static void replace(Path file, byte[] content, Runnable lastLook) throws IOException {
         var folder = file.toAbsolutePath().getParent();
         var fresh = (Files.isDirectory(folder) ? folder : Files.createDirectories(folder)).resolve("." + UUID.randomUUID());
         try {
             Files.write(fresh, content);
-            retry(file, () -> Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE));
+            retry(file, () -> {
+                lastLook.run();
+                Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            });
         } finally {
             delete(fresh);
         }

@@ -5,7 +5,6 @@ import static brokerfromscratch.lab.classroom.TableEscapes.html;
 
 import brokerfromscratch.lab.course.Course;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -14,22 +13,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Writes a page for each person, which can be handed back.
  *
  * <p><b>Invariant:</b> a page shows nothing of anybody but a partner. So it has no notes about copies, and if different files
- * have the same name in them, each gets a page of its own.
+ * have the same name in them, each gets a page of its own. It names no path on the instructor's computer, either.
  */
 final class Feedback {
     static final String FOLDER = "feedback";
+    static final String PREFIX = "feedback-";
     private static final String CHECKS = "Each check that passes earns one point. Points for stretch steps are optional. "
         + "The moment is part of the core and counts once all core steps are green.";
 
     private static final String TASKS = "each solved task earns one core point. A task that the course filled in earns none, "
         + "even if it was changed, until it is reopened with <code>./lab start --stub</code>.";
-    private static final String PREFIX = "feedback-";
 
     private final Term term;
     private final Map<String, String> files = new HashMap<>();
@@ -69,29 +69,33 @@ final class Feedback {
     }
 
     /** Replaces all pages, because a new roster can change whose page a file is. */
-    void writeTo(Path out) throws IOException {
-        var folder = Files.createDirectories(out.resolve(FOLDER));
-        try (var old = Files.newDirectoryStream(folder, PREFIX + "*.html")) {
-            for (var page : old) {
-                Files.delete(page);
-            }
-        }
+    void writeTo(OutputFiles out, PathFilter paths) throws IOException {
+        var pages = new TreeMap<String, String>();
         for (var person : term.everybody()) {
-            TextFiles.write(folder.resolve(files.get(person)), page(person));
+            pages.put(pageOf(person), page(person, paths));
         }
         for (var row : term.rows().stream().filter(Term.Row::isUncertain).toList()) {
-            TextFiles.write(folder.resolve(newFile(row.grade().lab() + " " + row.grade().origin().file())),
-                TableEscapes.page("Feedback for " + row.name(), heading(row.grade().lab()) + section(row)));
+            pages.put(FOLDER + "/" + newFile(row.grade().lab() + " " + row.grade().origin().file()),
+                TableEscapes.page("Feedback for " + row.name(), heading(row.grade().lab()) + section(row, paths)));
+        }
+        // First, because an old name may differ from a new one only in case, and then be the same file.
+        for (var old : out.feedbackPages()) {
+            if (!pages.containsKey(old)) {
+                out.delete(old);
+            }
+        }
+        for (var page : pages.entrySet()) {
+            out.write(page.getKey(), page.getValue());
         }
     }
 
-    private String page(String person) throws IOException {
+    private String page(String person, PathFilter paths) throws IOException {
         var rows = term.rowsOf(person);
         var labs = Stream.concat(term.labs().stream(), rows.stream().map(row -> row.grade().lab())).distinct().toList();
         var total = rows.stream().anyMatch(Term.Row::isUncertain) ? "" : total(person);
         return TableEscapes.page("Feedback for " + person, "<p>" + total + rules() + "</p>\n" + each(labs, lab -> heading(lab)
             + term.counted(person, lab).filter(row -> row.grade().state() != Grade.State.MISSING)
-                .map(row -> !row.isUncertain() ? section(row)
+                .map(row -> !row.isUncertain() ? section(row, paths)
                     : "<p>Several files have your name. Each has its own page.</p>\n")
                 .orElse("<p>Nothing was handed in.</p>\n")));
     }
@@ -110,15 +114,15 @@ final class Feedback {
         return "<h2>" + (lab.isEmpty() ? "Without a lab" : "Lab " + html(lab)) + "</h2>\n";
     }
 
-    private static String section(Term.Row row) {
+    private static String section(Term.Row row, PathFilter paths) {
         var grade = row.grade();
         var steps = each(GradeTable.steps(List.of(row)), step -> "<tr><th scope=\"row\">%s</th>%s<td>%s</td></tr>\n"
             .formatted(GradeTable.title(step) + (grade.stretch().contains(step) ? "<small>optional</small>" : ""),
                 TableEscapes.cell(grade.scores().get(step)), html(grade.scores().get(step).title())));
-        var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).toList();
+        var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).map(paths).toList();
         return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(
             grade.total().isEmpty() ? grade.result() : grade.inParts(),
             html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + html(remark) + "</li>\n"))
-            + TaskTable.ofPerson(grade);
+            + TaskTable.ofPerson(grade, paths);
     }
 }

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.LocalPaths;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
@@ -11,7 +12,6 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -97,24 +94,32 @@ public final class GradeCommand implements Callable<Integer> {
         var work = workFolder(repository);
         var runner = new SubmissionRunner(engines, work, savedOutcomes());
         keepOlderTable(terminal);
-        if (people != null) {
-            book.use(people);
-            terminal.say("People in the roster: %d", people.people().size());
-            people.remarks().forEach(remark -> terminal.say("  %s", remark));
-        }
-        Runtime.getRuntime().addShutdownHook(new Thread(runner::stop));
-        terminal.say("%s%nYou can stop with Ctrl-C. Run the same command again to continue.%n", WARNING.formatted());
-        try {
+        try (var files = new OutputFiles(out, terminal)) {
+            if (people != null) {
+                book.use(people);
+                terminal.say("People in the roster: %d", people.people().size());
+                people.remarks().forEach(remark -> terminal.say("  %s", remark));
+            }
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                runner.stop();
+                files.close();
+            }));
+            terminal.say("%s%nYou can stop with Ctrl-C. Run the same command again to continue.%n", WARNING.formatted());
             var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
             var scorers = scorers(submissions, extra, runner, terminal);
             var before = book.asStored();
             scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
-            var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, false))
+            var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, files))
                 .run(scorers, jobs);
-            var term = save(book, grades, true);
-            var exitCode = summary(grades, term, repository, terminal);
+            var term = save(book, grades, files);
+            writeFeedback(term, files, repository);
+            var summary = new GradeSummary(term, grades, terminal);
+            summary.tellResults();
+            summary.tellFiles(out, repository);
+            writeImports(grades, term, files, terminal);
+            summary.tellWhatCounts(byTasks);
             new MarksReport(term, grades, terminal).tell(before, this::commandFor);
-            return exitCode;
+            return grades.stream().anyMatch(grade -> grade.state() == Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
         } finally {
             Folders.deleteIfPossible(work);
         }
@@ -131,15 +136,29 @@ public final class GradeCommand implements Callable<Integer> {
             .map(LabScorer::stretchSteps).orElse(List.of());
     }
 
-    private Term save(GradeBook book, List<Grade> run, boolean withFeedback) {
+    private Term save(GradeBook book, List<Grade> run, OutputFiles files) {
         try {
             var term = book.save(run);
-            var feedback = new Feedback(term);
-            new GradeTable(term, feedback).writeTo(out);
-            if (withFeedback) {
-                feedback.writeTo(out);
-            }
+            new GradeTable(term, new Feedback(term)).writeTo(files);
             return term;
+        } catch (IOException e) {
+            throw notWritten(e);
+        }
+    }
+
+    private void writeFeedback(Term term, OutputFiles files, Repository repository) {
+        var named = Stream.of(folder, out, checks).filter(Objects::nonNull)
+            .flatMap(path -> Stream.of(path.toAbsolutePath().normalize(), Folders.real(path)));
+        try {
+            new Feedback(term).writeTo(files, new PathFilter(Stream.concat(LocalPaths.of(repository).stream(), named).toList()));
+        } catch (IOException e) {
+            throw notWritten(e);
+        }
+    }
+
+    private void writeImports(List<Grade> grades, Term term, OutputFiles files, Terminal terminal) {
+        try {
+            new Imports(term, withOptional, terminal).writeTo(files, grades.stream().map(Grade::lab).toList(), roster != null);
         } catch (IOException e) {
             throw notWritten(e);
         }
@@ -205,87 +224,5 @@ public final class GradeCommand implements Callable<Integer> {
             }
         }
         return scorers;
-    }
-
-    private int summary(List<Grade> grades, Term term, Repository repository, Terminal terminal) {
-        var counts = grades.stream().collect(Collectors.groupingBy(Grade::state, TreeMap::new, Collectors.counting()));
-        terminal.say("");
-        counts.forEach((state, count) -> tellCount(state, count, terminal));
-        for (var graded : grades.stream().map(Grade::lab).distinct().sorted().toList()) {
-            tellWho("missing", graded + ": ", term, row -> row.grade().lab().equals(graded)
-                && row.grade().state() == Grade.State.MISSING, terminal);
-        }
-        var known = term.roster().people().stream().map(Roster.Person::shown).toList();
-        var unknown = term.everybody().stream().filter(person -> !known.contains(person)).toList();
-        if (!known.isEmpty() && !unknown.isEmpty()) {
-            terminal.tell("unknown", "not in the roster: %s", String.join("; ", unknown));
-        }
-        Predicate<Term.Row> isNew = row -> grades.stream().anyMatch(grade -> grade.lab().equals(row.grade().lab()))
-            && grades.stream().anyMatch(grade -> grade.origin().equals(row.grade().origin()));
-        tellWho("pairs", "", term, isNew.and(row -> row.people().size() > 1), terminal);
-        tellWho("copies", "notes on ", term, isNew.and(row -> !row.copies().isEmpty()), terminal);
-        term.rows().stream().filter(isNew).forEach(row -> tellWhoWrote(row, terminal));
-        if (term.rows().stream().anyMatch(isNew.and(row -> row.grade().countsTasks()))) {
-            terminal.tell("", SameAsOurs.CAUTION);
-        }
-        terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
-        terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
-        terminal.tell("totals", "%s", repository.show(out.resolve(GradeTable.TOTALS)));
-        if (!TaskTable.rowsOf(term).isEmpty()) {
-            terminal.tell("by task", "%s", repository.show(out.resolve(TaskTable.CSV)));
-        }
-        terminal.tell("feedback", "%s", repository.show(out.resolve(Feedback.FOLDER)));
-        writeImports(grades, term, terminal);
-        tellWhatCounts(grades, term, terminal);
-        return counts.containsKey(Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
-    }
-
-    private static void tellCount(Grade.State state, long count, Terminal terminal) {
-        terminal.tell(state.inWords(), "%d", count);
-        if (state == Grade.State.RUN_AGAIN) {
-            terminal.tell("", "This can happen after a pause or on a busy computer, for example. The page has the details.");
-        }
-    }
-
-    private static void tellWhoWrote(Term.Row row, Terminal terminal) {
-        var grade = row.grade();
-        if (grade.taskScore().isPresent()) {
-            terminal.tell("tasks", "%s, %s: %s%s", row.name(), grade.lab(), TaskResult.summary(grade.tasksShown()),
-                grade.countsTasks() ? "; of the solved, " + new SameAsOurs(grade.counted()).inWords() : "");
-        }
-        if (!grade.ourShare().isEmpty() && !grade.ourShare().startsWith(Grade.AROUND_TASKS)) {
-            terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), grade.ourShare());
-        }
-    }
-
-    private void tellWhatCounts(List<Grade> grades, Term term, Terminal terminal) {
-        for (var each : term.labs().stream().filter(name -> !term.tasksCountedIn(name).isEmpty()).toList()) {
-            var tasks = term.tasksCountedIn(each);
-            terminal.tell("counted", "%s: the %d tasks of %s%s", each, tasks.size(),
-                Course.inWords(tasks.stream().map(TaskResult::lab).distinct().toList()), byTasks ? "" : ", as in an earlier run");
-            term.everybody().forEach(person -> term.counted(person, each).map(Term.Row::grade)
-                .filter(grade -> grade.state() == Grade.State.NOT_GRADED)
-                .ifPresent(grade -> terminal.tell("no mark", "%s: %s", person, grade.firstFailure())));
-        }
-        if (!byTasks && grades.stream().anyMatch(grade -> grade.taskScore().isPresent())) {
-            terminal.say("");
-            terminal.say("These points come from the checks: our code passes them, and one open task can fail nearly all.");
-            terminal.say("If your class works task by task, add --tasks to count the solved tasks instead.");
-        }
-    }
-
-    private void writeImports(List<Grade> grades, Term term, Terminal terminal) {
-        try {
-            new Imports(term, withOptional, terminal).writeTo(out, grades.stream().map(Grade::lab).toList(), roster != null);
-        } catch (IOException e) {
-            throw notWritten(e);
-        }
-    }
-
-    private static void tellWho(String about, String heading, Term term, Predicate<Term.Row> which, Terminal terminal) {
-        var names = term.rows().stream().filter(which).map(Term.Row::name).distinct().toList();
-        if (!names.isEmpty()) {
-            terminal.tell(about, "%s%s", heading, String.join("; ", names));
-        }
     }
 }

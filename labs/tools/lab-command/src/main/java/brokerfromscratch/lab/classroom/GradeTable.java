@@ -4,7 +4,6 @@ import static brokerfromscratch.lab.classroom.TableEscapes.each;
 import static brokerfromscratch.lab.classroom.TableEscapes.html;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,13 +18,13 @@ record GradeTable(Term term, Feedback feedback) {
     static final String TOTALS = "totals.csv";
     static final String PAGE = "grades.html";
 
-    void writeTo(Path folder) throws IOException {
-        TextFiles.write(folder.resolve(CSV), csv());
-        TextFiles.write(folder.resolve(TOTALS), totalsAsCsv());
-        TextFiles.write(folder.resolve(PAGE), page());
+    void writeTo(OutputFiles out) throws IOException {
+        out.write(CSV, csv());
+        out.write(TOTALS, totalsAsCsv());
+        out.write(PAGE, page());
         var withTasks = TaskTable.rowsOf(term);
         if (!withTasks.isEmpty()) {
-            TextFiles.write(folder.resolve(TaskTable.CSV), TaskTable.csv(withTasks, term.roster()));
+            out.write(TaskTable.CSV, TaskTable.csv(withTasks, term.roster()));
         }
     }
 

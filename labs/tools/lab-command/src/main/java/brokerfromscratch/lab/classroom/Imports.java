@@ -2,8 +2,6 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +17,7 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
      * @param graded      the labs of this run
      * @param isNewRoster true if the roster was given in this run
      */
-    void writeTo(Path out, List<String> graded, boolean isNewRoster) throws IOException {
+    void writeTo(OutputFiles out, List<String> graded, boolean isNewRoster) throws IOException {
         var export = term.roster().export();
         if (export.kind() == Export.Kind.NONE) {
             return;
@@ -46,7 +44,7 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
         return found.isEmpty() ? otherwise : found;
     }
 
-    private void write(String lab, Path out) throws IOException {
+    private void write(String lab, OutputFiles out) throws IOException {
         var export = term.roster().export();
         var scores = new LinkedHashMap<String, Grade.Score>();
         export.rows().keySet().forEach(person -> score(person, lab).ifPresent(score -> scores.put(person, score)));
@@ -54,10 +52,10 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
         if (file == null) {
             terminal.tell("import", "not written for %s: %s", lab, scores.isEmpty() ? "nobody in the roster was graded"
                 : "the worksheet has no maximum grade. Grade the assignment in points, not on a scale");
-            Files.deleteIfExists(out.resolve(ImportFile.nameFor(export, lab)));         // it may have counted something else
+            out.delete(ImportFile.nameFor(export, lab));         // it may have counted something else
         } else {
-            TextFiles.write(out.resolve(ImportFile.nameFor(export, lab)), file.csv());
-            terminal.tell("import", "%s", out.resolve(ImportFile.nameFor(export, lab)));
+            out.write(ImportFile.nameFor(export, lab), file.csv());
+            terminal.tell("import", "%s", out.pathOf(ImportFile.nameFor(export, lab)));
             var points = withOptional ? "all points" : "core points";
             terminal.tell("", "%s, %s", term.tasksCountedIn(lab).isEmpty() ? points : "solved tasks", file.summary());
         }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the instructor has named: a folder with submissions, or one file or clone.
@@ -22,7 +23,8 @@ record Inbox(Path folder, Path single) {
     /** The default folder of the grade book. */
     static final String OUT = "lab-grades";
 
-    private static final String NO_SUBMISSION = "(?i)\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini|.*\\.csv|" + OUT;
+    private static final String NO_SUBMISSION = "(?i)\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini|.*\\.csv|" + OUT
+        + "|" + Backups.FOLDER;
 
     static Inbox of(Path named, Repository repository) {
         var path = named.toAbsolutePath().normalize();
@@ -43,13 +45,23 @@ record Inbox(Path folder, Path single) {
         }
         var ignored = except.stream().map(Folders::real).toList();
         try (var all = Files.list(folder)) {
-            var sent = all.filter(path -> !ignored.contains(Folders.real(path)))
+            var sent = all.filter(path -> !isIgnored(Folders.real(path), ignored))
                 .filter(path -> isFromPlatform(path) || !name(path).matches(NO_SUBMISSION)).sorted().toList();
             if (sent.isEmpty()) {
                 throw new WrongUse("there are no submissions in " + folder);
             }
             return sent;
         }
+    }
+
+    /** A folder is ignored, too, if it only leads to an ignored one, such as {@code results} for {@code --out results/week-1}. */
+    private static boolean isIgnored(Path path, List<Path> ignored) {
+        if (ignored.contains(path)) {
+            return true;
+        }
+        var content = ignored.stream().anyMatch(each -> each.startsWith(path)) ? path.toFile().list() : null;
+        return content != null && Stream.of(content).allMatch(name -> name.matches(NO_SUBMISSION)
+            || isIgnored(path.resolve(name), ignored));
     }
 
     /**

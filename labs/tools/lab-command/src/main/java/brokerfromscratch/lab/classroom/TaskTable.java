@@ -101,12 +101,13 @@ final class TaskTable {
     }
 
     /** Returns the table for one person's page, or an empty text if the lab has no tasks. */
-    static String ofPerson(Grade grade) {
+    static String ofPerson(Grade grade, PathFilter paths) {
         var tasks = grade.countsTasks() ? grade.counted() : grade.tasks();
         return tasks.isEmpty() ? "" : "<h3>Tasks</h3>\n<p>%s</p>\n<table class=\"steps tasks\">\n%s</table>\n".formatted(
             rules(grade.countsTasks()),
             each(tasks, task -> "<tr><th scope=\"row\">lab %s<small>step %d</small></th>%s<td>%s</td></tr>\n"
-                .formatted(html(task.lab()), task.step(), cell(task, ""), html(task.method()) + small(task.remark()))));
+                .formatted(html(task.lab()), task.step(), cell(task, ""),
+                    html(task.method()) + small(paths.apply(task.remark())))));
     }
 
     private static String cell(TaskResult task, String remark) {

@@ -8,6 +8,8 @@
  *             and, if the roster is a platform's Export, an ImportFile for each lab
  * </pre>
  *
+ * <p>People may edit those files, so they are all written through OutputFiles, which saves an edited one first.
+ *
  * <p>In labs 31 to 38, a Grade also has a result for each task, which TaskTable shows. With {@code --tasks}, TaskMarks
  * turns those results into the points before the Term is made.
  *

@@ -3,7 +3,7 @@ package brokerfromscratch.lab.publish;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import brokerfromscratch.lab.EditorText;
-import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LocalPaths;
 import brokerfromscratch.lab.Repository;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -27,18 +27,13 @@ final class Privacy {
 
     /** @param folders each one stands for all paths below it */
     Privacy(List<Path> folders, List<String> names) {
-        var paths = folders.stream().filter(folder -> folder.getNameCount() > 0)
-            .flatMap(folder -> Stream.of(folder.toString(), folder.toString().replace('\\', '/'),
-                folder.toUri().getRawPath().replaceFirst("/$", "")));
         var words = names.stream().filter(name -> !name.matches("\\W*|localhost"));
-        pattern = Pattern.compile(Stream.concat(paths, words).map(Pattern::quote)
+        pattern = Pattern.compile(Stream.concat(LocalPaths.spellings(folders), words).map(Pattern::quote)
             .collect(Collectors.joining("|", WORD_BEGINS + "(", ")" + WORD_ENDS)));
     }
 
     static Privacy ofThisComputer(Repository repository) {
-        var folders = Stream.of("user.home", "java.io.tmpdir", "java.home").map(System::getProperty).map(Path::of);
-        var spellings = Stream.concat(Stream.of(repository.root()), folders).flatMap(path -> Stream.of(path, Folders.real(path)));
-        return new Privacy(spellings.toList(), List.of(System.getProperty("user.name"), hostName()));
+        return new Privacy(LocalPaths.of(repository), List.of(System.getProperty("user.name"), hostName()));
     }
 
     private static String hostName() {

@@ -154,9 +154,7 @@ class GradeBookTest {
 
     private Term run(Grade... grades) throws IOException {
         var term = book().save(List.of(grades));
-        var feedback = new Feedback(term);
-        new GradeTable(term, feedback).writeTo(out);
-        feedback.writeTo(out);
+        SmallClass.writePages(term, out);
         return term;
     }
 

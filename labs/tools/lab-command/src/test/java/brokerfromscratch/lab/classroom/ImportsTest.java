@@ -124,8 +124,9 @@ class ImportsTest {
             book.use(RosterFile.read(Files.writeString(out.resolve("roster.csv"), rosterOrNull)));
         }
         var term = book.save(List.of(grades));
-        new Imports(term, withOptional, Terminal.into(new PrintStream(printed, true, StandardCharsets.UTF_8)))
-            .writeTo(out, Stream.of(grades).map(Grade::lab).toList(), rosterOrNull != null);
+        var terminal = Terminal.into(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        new Imports(term, withOptional, terminal)
+            .writeTo(new OutputFiles(out, terminal), Stream.of(grades).map(Grade::lab).toList(), rosterOrNull != null);
         return term;
     }
 

@@ -1,10 +1,13 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** An instructor's clone and a folder for submissions. The lab has two steps: {@code Step1.answer()} must return 1, and so on. */
 record SmallClass(Path folder) {
@@ -45,6 +48,15 @@ record SmallClass(Path folder) {
                 @org.junit.jupiter.api.Test void answers() { Expect.expect("the answer", Step%1$d.answer()).toBe(%d, ""); }
             }
             """.formatted(step, name, expected);
+    }
+
+    /** Writes the tables and the feedback pages. */
+    static OutputFiles writePages(Term term, Path out) throws IOException {
+        var files = new OutputFiles(out, Terminal.recording(new ArrayList<>()));
+        var feedback = new Feedback(term);
+        new GradeTable(term, feedback).writeTo(files);
+        feedback.writeTo(files, new PathFilter(List.of(out)));
+        return files;
     }
 
     Repository repository() {

@@ -222,11 +222,9 @@ class TaskMarksTest {
         var before = book.asStored();
         book.count(labs, byTasks);
         var term = book.save(List.of(grades));
-        var feedback = new Feedback(term);
-        new GradeTable(term, feedback).writeTo(out);
-        feedback.writeTo(out);
+        var files = SmallClass.writePages(term, out);
         var terminal = Terminal.into(new PrintStream(printed, true, UTF_8));
-        new Imports(term, false, terminal).writeTo(out, labs, false);
+        new Imports(term, false, terminal).writeTo(files, labs, false);
         new MarksReport(term, List.of(grades), terminal).tell(before, lab -> "grade for " + lab);
         return term;
     }

@@ -94,9 +94,7 @@ class TaskTableTest {
 
     private Term run(Grade... grades) throws IOException {
         var term = new GradeBook(out, lab -> List.of()).save(List.of(grades));
-        var feedback = new Feedback(term);
-        new GradeTable(term, feedback).writeTo(out);
-        feedback.writeTo(out);
+        SmallClass.writePages(term, out);
         return term;
     }
 
