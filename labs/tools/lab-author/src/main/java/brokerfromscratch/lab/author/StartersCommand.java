@@ -33,9 +33,13 @@ public final class StartersCommand implements AuthorTool {
         return check ? compare(all, new GitHead(repository), terminal) : write(all, terminal);
     }
 
-    private static int write(List<Starters> all, Terminal terminal) throws IOException {
+    static int write(List<Starters> all, Terminal terminal) throws IOException {
         for (var starters : all) {
+            var edited = new EditedStarters(starters);
+            edited.save().ifPresent(folder -> terminal.say("%s: your changed files are saved in %s",
+                starters.places().lab().folder(), starters.places().repository().show(folder)));
             var done = starters.write();
+            edited.rememberWritten();
             terminal.say("%s: %d starters%s", starters.places().lab().folder(), starters.count(),
                     done.isEmpty() ? ", unchanged" : "");
             done.forEach(line -> terminal.say("%s", "  " + line));
