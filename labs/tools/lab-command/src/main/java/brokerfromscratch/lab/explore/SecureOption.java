@@ -96,7 +96,7 @@ final class SecureOption {
     private static void writeClient(Path file, Path trusted, Map<String, String> settings) throws IOException {
         var client = Security.trust(trusted);
         client.putAll(settings);
-        OwnerOnly.write(file, client, "for the clients of lab run --secure");
+        OwnerOnly.write(file, client, "lab run --secure replaces this file at each start, so make your changes in a copy");
     }
 
     private static Map<String, String> passwords(Path file) throws IOException {

@@ -29,6 +29,7 @@ class SecureOptionTest {
         assertThat(SecureOption.prepare(folder).applyTo(NodeSettings.alone(0)).toMap())
             .isEqualTo(first.applyTo(NodeSettings.alone(0)).toMap());
         assertThat(folder.resolve("broker.pem")).usingCharset(UTF_8).hasContent(key);
+        assertThat(folder.resolve("alice.properties")).content(UTF_8).startsWith("# lab run --secure replaces this file");
         assertThat(Files.readString(server)).contains("listeners=SASL_SSL").doesNotContain("PLAINTEXT");
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             for (var name : List.of("server.properties", "admin.properties", "alice.properties", "broker.pem")) {
