@@ -47,7 +47,8 @@ import picocli.CommandLine.Spec;
     "  restart ID   does both",
     "  wipe ID      deletes all data of a stopped broker, as if its disk were replaced",
     "With a lab from 31 to 38, it compiles your code, starts the small broker instead, and shows its output. "
-        + "From lab 36 on, it can start three nodes. The subcommands are the same, but stop kills the node."})
+        + "From lab 36 on, it can start three nodes. The subcommands are the same, but stop kills the node.",
+    "The small broker creates no topic by itself, so create yours first: ./lab kafka topics --create --topic readings"})
 public final class RunCommand implements Callable<Integer> {
     /** Tells the script to replace itself with the command line that was printed. */
     static final int EXEC_OUTPUT = 100;
