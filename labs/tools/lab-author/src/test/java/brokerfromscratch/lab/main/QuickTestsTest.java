@@ -115,6 +115,21 @@ class QuickTestsTest {
     }
 
     @Test
+    @DisplayName("shows a printed line after any number of logged ones, and only the learner's frames of a logged exception")
+    void loggedException() throws IOException {
+        var body = Task.bodyOf("""
+            for (int i = 0; i < 20; i++) {
+                org.slf4j.LoggerFactory.getLogger("mine").warn("again", new IllegalStateException("why"));
+            }
+            System.out.println("afterwards");""");
+
+        var report = tests.ofTasks(write(with(REFUSED, body)), List.of(REFUSED));
+
+        assertThat(report.failures()).doesNotContain("org.junit")
+            .containsSubsequence("WARN mine - again", "why", "at ownbroker.Replication.onRefused", "printed: afterwards");
+    }
+
+    @Test
     @DisplayName("passes a right answer after its folder has been deleted")
     void afterClean() throws IOException {
         var sources = write(with(REFUSED, REFUSED.task().body()));

@@ -13,7 +13,7 @@ interface RulesMessage extends RunnerMessage {
     record Found(List<QuickTest> tests) implements RulesMessage {}
 
     /** Output of a quick test. It is sent immediately, because the learner's code may halt the process next. */
-    record Printed(byte[] bytes) implements RulesMessage {}
+    record Printed(byte[] bytes, boolean isLogLine) implements RulesMessage {}
 
     /** @param reusable false if another process must run the remaining tests */
     record Tested(QuickTest.Result result, boolean reusable) implements RulesMessage {}

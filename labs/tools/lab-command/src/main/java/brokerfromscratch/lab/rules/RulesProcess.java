@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -80,11 +81,11 @@ final class RulesProcess implements AutoCloseable {
     }
 
     Result run(QuickTest test) throws IOException {
-        var printed = new ByteArrayOutputStream();
+        var printed = new ArrayList<RulesMessage.Printed>();
         var tested = awaitEnd(test, printed);
         if (runner.seemsKilled()) {
             close();
-            printed.reset();
+            printed.clear();
             tested = awaitEnd(test, printed);
         }
         if (tested.result().ending() != QuickTest.Ending.SUCCESSFUL) {
@@ -95,12 +96,19 @@ final class RulesProcess implements AutoCloseable {
             close();
         }
         var result = tested.result();
-        var text = printed.toString(StandardCharsets.UTF_8);
-        var story = Stream.concat(result.story().stream(), text.lines().limit(PRINTED_LINES).map(line -> "printed: " + line));
+        var text = textOf(printed);
+        var shown = text.lines().limit(PRINTED_LINES + printed.stream().filter(RulesMessage.Printed::isLogLine).count());
+        var story = Stream.concat(result.story().stream(), shown.map(line -> "printed: " + line));
         return new Result(result.ending(), story.map(RulesProcess::clipped).toList(), result.causes() + text);
     }
 
-    private RulesMessage.Tested awaitEnd(QuickTest test, ByteArrayOutputStream printed) throws IOException {
+    private static String textOf(List<RulesMessage.Printed> printed) {
+        var all = new ByteArrayOutputStream();
+        printed.forEach(part -> all.writeBytes(part.bytes()));
+        return all.toString(StandardCharsets.UTF_8);
+    }
+
+    private RulesMessage.Tested awaitEnd(QuickTest test, List<RulesMessage.Printed> printed) throws IOException {
         if (!isRunning()) {
             load(program);
         }
@@ -111,7 +119,7 @@ final class RulesProcess implements AutoCloseable {
                 if (message instanceof RulesMessage.Tested tested) {
                     return tested;
                 }
-                printed.writeBytes(((RulesMessage.Printed) message).bytes());
+                printed.add((RulesMessage.Printed) message);
             }
         } catch (IOException e) {
             return new RulesMessage.Tested(Result.failed(List.of("Your code ended the test's process (" + runner.lastWords()

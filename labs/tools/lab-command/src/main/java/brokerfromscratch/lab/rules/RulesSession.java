@@ -12,7 +12,6 @@ import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.rules.QuickTest.Ending;
 import brokerfromscratch.lab.rules.QuickTest.Result;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /** Handles requests in the process of the quick tests. Only their class {@code Report} knows JUnit. */
 final class RulesSession {
@@ -59,17 +57,7 @@ final class RulesSession {
     private RulesSession(Consumer<RunnerMessage> send, Runnable end) {
         this.send = send;
         this.watchdog = new RulesWatchdog(send, end);
-        logTo(watchdog.log());
-    }
-
-    /** Turns on all loggers but Kafka's. The rest are the learner's, because neither our code nor the tests log anything. */
-    private static void logTo(PrintStream stream) {
-        Map.of("defaultLogLevel", "info", "log.org.apache.kafka", "off", "showThreadName", "false", "showShortLogName", "true",
-            "cacheOutputStream", "true").forEach((name, value) -> System.setProperty("org.slf4j.simpleLogger." + name, value));
-        var original = System.err;
-        System.setErr(stream);
-        LoggerFactory.getILoggerFactory();          // it starts now, and keeps this stream
-        System.setErr(original);
+        LearnerLog.sendTo(watchdog::log);
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {

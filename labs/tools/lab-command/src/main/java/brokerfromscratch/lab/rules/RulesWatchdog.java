@@ -27,6 +27,7 @@ final class RulesWatchdog {
     private static final int TEST_LIMIT_SECONDS = 15;
     private static final int PRINTED_LIMIT_MB = 5;
     private static final int SENT_BYTES = 4_000;
+    private static final int SENT_LOG_LINES = 10;
     private static final int RESERVE_BYTES = 4_000_000;
     private static final long PERIOD_MS = 100;
 
@@ -40,7 +41,7 @@ final class RulesWatchdog {
     private final class Running {
         final LearnerStackTrace learner;
         final AtomicLong printed = new AtomicLong();
-        final AtomicLong printedOrLogged = new AtomicLong();
+        final AtomicLong loggedLines = new AtomicLong();
         private final CheckTime time = new CheckTime();
         private long nanos;
         private long learnersNanos;
@@ -81,18 +82,22 @@ final class RulesWatchdog {
         }).scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Returns the stream for log lines. They appear among the printed ones, but no amount of them fails a test. */
-    PrintStream log() {
-        return new PrintStream(new Output(null), true, StandardCharsets.UTF_8);
-    }
-
     void begin(LearnerStackTrace learner) {
         var test = new Running(learner);
-        var output = new PrintStream(new Output(test), true, StandardCharsets.UTF_8);
+        var output = new PrintStream(new Output(test.printed), true, StandardCharsets.UTF_8);
         System.setOut(output);
         System.setErr(output);
         reserve = new byte[RESERVE_BYTES];
         running.set(test);
+    }
+
+    /** Sends the first lines that a test logs. Any thread may call it. */
+    void log(String line) {
+        var test = running.get();
+        if (test != null && test.loggedLines.incrementAndGet() <= SENT_LOG_LINES) {
+            var beginning = line.substring(0, Math.min(line.length(), SENT_BYTES));
+            send.accept(new RulesMessage.Printed((beginning + "\n").getBytes(StandardCharsets.UTF_8), true));
+        }
     }
 
     void freeReserve() {
@@ -135,12 +140,12 @@ final class RulesWatchdog {
         }
     }
 
-    /** Sends the beginning of a test's output, and counts all that it prints. */
+    /** Sends the beginning of what one test prints, and counts all of it. */
     private final class Output extends OutputStream {
-        private final Running owner;                // null for the log, which all tests share
+        private final AtomicLong printed;
 
-        Output(Running owner) {
-            this.owner = owner;
+        Output(AtomicLong printed) {
+            this.printed = printed;
         }
 
         @Override
@@ -150,16 +155,11 @@ final class RulesWatchdog {
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
+            var room = SENT_BYTES - printed.getAndAdd(length);
             var test = running.get();
-            if (test == null || owner != null && owner != test) {
-                return;
-            }
-            if (owner != null) {
-                owner.printed.addAndGet(length);
-            }
-            var room = SENT_BYTES - test.printedOrLogged.getAndAdd(length);
-            if (room > 0) {
-                send.accept(new RulesMessage.Printed(Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length))));
+            if (room > 0 && test != null && test.printed == printed) {
+                var fitting = Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length));
+                send.accept(new RulesMessage.Printed(fitting, false));
             }
         }
     }
