@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  */
 final class OutputFiles implements AutoCloseable {
     private static final int SCHEMA = 1;
-    private static final String TABLES = "{%s,%s,%s,%s,canvas-*.csv,moodle-*.csv}"
-        .formatted(GradeTable.CSV, GradeTable.TOTALS, GradeTable.PAGE, TaskTable.CSV);
+    private static final String TABLES = "{%s,%s,%s,%s,canvas-%5$s,moodle-%5$s,moodle-worksheet-%5$s}"
+        .formatted(GradeTable.CSV, GradeTable.TOTALS, GradeTable.PAGE, TaskTable.CSV, "[0-9][0-9]-[a-z]*.csv");
 
     private final Path out;
     private final Terminal terminal;
@@ -74,11 +74,13 @@ final class OutputFiles implements AutoCloseable {
     }
 
     private void backUpAll() throws IOException {
-        for (var name : Stream.concat(list("", TABLES).stream(), feedbackPages().stream()).toList()) {
-            var content = Files.readAllBytes(out.resolve(name));
-            backups.save(out.resolve(name), content);
+        var contents = new TreeMap<String, byte[]>();
+        Stream.concat(list("", TABLES).stream(), feedbackPages().stream())
+            .forEach(name -> read(pathOf(name)).ifPresent(content -> contents.put(name, content)));
+        contents.forEach((name, content) -> {
+            backups.save(pathOf(name), content);
             hashes.put(name, hash(content));
-        }
+        });
         if (!hashes.isEmpty()) {
             terminal.say("This folder has no record of what grade last wrote, so its tables and pages were saved once, in %s.",
                 backups.folder());
@@ -113,7 +115,7 @@ final class OutputFiles implements AutoCloseable {
         }
         var guard = new Guard(name);
         RecordFile.replace(pathOf(name), content, guard::saveEdits);
-        guard.remind();
+        guard.remind("");
         if (!hash(content).equals(hashes.put(name, hash(content)))) {
             writeRecord();
         }
@@ -128,7 +130,7 @@ final class OutputFiles implements AutoCloseable {
             guard.saveEdits();
             Files.deleteIfExists(pathOf(name));
         });
-        guard.remind();
+        guard.remind(", which is now deleted,");
         hashes.remove(name);
         writeRecord();
     }
@@ -143,6 +145,18 @@ final class OutputFiles implements AutoCloseable {
             terminal.say("To make a correction last, see \"Correct a mark\" in book/grading.adoc.");
         }
         isClosed = true;
+    }
+
+    /** Returns nothing if the file doesn't exist. */
+    private static Optional<byte[]> read(Path file) {
+        try {
+            return Optional.of(Files.readAllBytes(file));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new LabException(("%s stays as it is, because it can't be read to look for edits (%s). Close any program "
+                + "that has it open, check its permissions, and run this command again").formatted(file, e), e);
+        }
     }
 
     private static String hash(byte[] content) {
@@ -171,18 +185,11 @@ final class OutputFiles implements AutoCloseable {
         }
 
         private Optional<byte[]> unsaved() {
-            try {
-                return Optional.of(Files.readAllBytes(file)).filter(content -> !safe.contains(hash(content)));
-            } catch (NoSuchFileException e) {
-                return Optional.empty();
-            } catch (IOException e) {
-                throw new LabException(("%s stays as it is, because it can't be read to look for edits (%s). Close any program "
-                    + "that has it open, and run this command again").formatted(file, e), e);
-            }
+            return read(file).filter(content -> !safe.contains(hash(content)));
         }
 
-        void remind() {
-            copies.forEach(copy -> reminders.add("  " + file + " as " + copy));
+        void remind(String remark) {
+            copies.forEach(copy -> reminders.add("  " + file + remark + " as " + copy));
         }
     }
 }
