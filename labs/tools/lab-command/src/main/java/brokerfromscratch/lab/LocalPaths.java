@@ -8,10 +8,11 @@ import java.util.stream.Stream;
 public final class LocalPaths {
     private LocalPaths() {}
 
-    /** Returns the clone, the home folder, the temporary folder and the JDK, each also without symbolic links. */
-    public static List<Path> of(Repository repository) {
-        var folders = Stream.of("user.home", "java.io.tmpdir", "java.home").map(System::getProperty).map(Path::of);
-        return Stream.concat(Stream.of(repository.root()), folders).flatMap(path -> Stream.of(path, Folders.real(path))).toList();
+    /** Returns the clone, the home folder, the JDK and these others, each also without symbolic links. */
+    public static List<Path> of(Repository repository, Stream<Path> others) {
+        var always = Stream.of(repository.root(), Path.of(System.getProperty("user.home")),
+            Path.of(System.getProperty("java.home")));
+        return Stream.concat(always, others).flatMap(path -> Stream.of(path, Folders.real(path))).toList();
     }
 
     /** Returns the ways to write these folders: as the system does, with slashes, and as in an address. */

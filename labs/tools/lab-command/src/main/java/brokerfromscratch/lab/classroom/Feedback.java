@@ -3,6 +3,7 @@ package brokerfromscratch.lab.classroom;
 import static brokerfromscratch.lab.classroom.TableEscapes.each;
 import static brokerfromscratch.lab.classroom.TableEscapes.html;
 
+import brokerfromscratch.lab.LocalPaths;
 import brokerfromscratch.lab.course.Course;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -68,8 +69,14 @@ final class Feedback {
         return file;
     }
 
-    /** Replaces all pages, because a new roster can change whose page a file is. */
-    void writeTo(OutputFiles out, PathFilter paths) throws IOException {
+    /**
+     * Replaces all pages, because a new roster can change whose page a file is.
+     *
+     * @param hidden the folders that no page may name, besides those of the submissions
+     */
+    void writeTo(OutputFiles out, List<Path> hidden) throws IOException {
+        var ofSubmissions = term.rows().stream().map(row -> row.grade().origin().folder());
+        var paths = new PathFilter(Stream.concat(LocalPaths.spellings(hidden), ofSubmissions).toList());
         var pages = new TreeMap<String, String>();
         for (var person : term.everybody()) {
             pages.put(pageOf(person), page(person, paths));

@@ -147,10 +147,9 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     private void writeFeedback(Term term, OutputFiles files, Repository repository) {
-        var named = Stream.of(folder, out, checks).filter(Objects::nonNull)
-            .flatMap(path -> Stream.of(path.toAbsolutePath().normalize(), Folders.real(path)));
+        var named = Stream.of(folder, out, checks).filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize());
         try {
-            new Feedback(term).writeTo(files, new PathFilter(Stream.concat(LocalPaths.of(repository).stream(), named).toList()));
+            new Feedback(term).writeTo(files, LocalPaths.of(repository, named));
         } catch (IOException e) {
             throw notWritten(e);
         }

@@ -1,7 +1,5 @@
 package brokerfromscratch.lab.classroom;
 
-import brokerfromscratch.lab.LocalPaths;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -21,25 +19,25 @@ final class PathFilter implements UnaryOperator<String> {
     /** A simulated run links to its page, which is deleted after grading. */
     private static final Pattern LINK = Pattern.compile(
         " ?(Open this page in a browser:|\\bpage:(?= file:))( file:\\S*| f?i?l?e?(?= \\.\\.\\.))?( \\.\\.\\.)?");
+    private static final Pattern ADDRESS = Pattern.compile("(?:jar:)?file:(/\\S*[^\\s:;,\"')\\].])");
     private static final Pattern FILE_NAME = Pattern.compile("[/\\\\]([^/\\\\]+\\.[A-Za-z][^/\\\\]*)$");
 
     private static final String BEGINS = "(?<![\\p{L}\\p{N}_./\\\\])";
-    private static final String ENDS = "(?![\\p{L}\\p{N}_])";
-    private static final String ADDRESS = "(?:jar:)?file:(?=/)/*(?:[A-Z]:)?";
+    private static final String ENDS = "(?![\\p{L}\\p{N}_-])";
     /** The folder in which any clone runs the submissions. The clone's path may contain blanks. */
-    private static final String WORK = "(?:(?:[A-Z]:\\\\|/)(?:(?! /)[^:;\"])*?)?target[/\\\\]lab[/\\\\]grade";
+    private static final String WORK = "(?:(?:[A-Z]:\\\\|/(?! ))(?:(?! /|\\. )[^:;\"])*?)?target[/\\\\]lab[/\\\\]grade";
     private static final String BELOW = "((?:[^\\s:;,\"'()\\[\\]]*[^\\s:;,\"'()\\[\\].])?)";
 
     private final Pattern path;
 
-    /** @param folders each one stands for all paths below it */
-    PathFilter(List<Path> folders) {
-        var longestFirst = LocalPaths.spellings(folders).distinct().sorted(Comparator.comparing(String::length).reversed())
-            .toList();
+    /** @param folders each one stands for all paths below it, unless it's the root of a disk */
+    PathFilter(List<String> folders) {
+        var longestFirst = folders.stream().filter(folder -> folder.matches(".*[/\\\\].+")).distinct()
+            .sorted(Comparator.comparing(String::length).reversed()).toList();
         var cutOff = longestFirst.stream()
             .flatMap(folder -> IntStream.range(2, folder.length()).mapToObj(end -> folder.substring(0, end))).distinct().toList();
-        path = Pattern.compile(BEGINS + "(?:" + String.join("|", ADDRESS, WORK, anyOf(cutOff) + "(?= ?\\.\\.\\.)",
-            anyOf(longestFirst) + ENDS) + ")" + BELOW);
+        path = Pattern.compile(BEGINS + "(?:" + WORK + "|" + anyOf(cutOff) + "(?= ?\\.\\.\\.)|" + anyOf(longestFirst) + ENDS + ")"
+            + BELOW);
     }
 
     private static String anyOf(List<String> texts) {
@@ -48,7 +46,9 @@ final class PathFilter implements UnaryOperator<String> {
 
     @Override
     public String apply(String text) {
-        return path.matcher(LINK.matcher(text).replaceAll("")).replaceAll(PathFilter::inItsPlace);
+        var withoutLinks = LINK.matcher(text).replaceAll("");
+        var withoutAddresses = ADDRESS.matcher(withoutLinks).replaceAll(PathFilter::inItsPlace);
+        return path.matcher(withoutAddresses).replaceAll(PathFilter::inItsPlace);
     }
 
     private static String inItsPlace(MatchResult path) {

@@ -33,7 +33,8 @@ final class Privacy {
     }
 
     static Privacy ofThisComputer(Repository repository) {
-        return new Privacy(LocalPaths.of(repository), List.of(System.getProperty("user.name"), hostName()));
+        var folders = LocalPaths.of(repository, Stream.of(Path.of(System.getProperty("java.io.tmpdir"))));
+        return new Privacy(folders, List.of(System.getProperty("user.name"), hostName()));
     }
 
     private static String hostName() {

@@ -32,6 +32,7 @@ class EditsTest {
     @Test
     @DisplayName("is the only reason for a copy or a message, even if the marks change")
     void withoutEdit() throws IOException {
+        Files.writeString(out.resolve("canvas-export.csv"), ROSTER);
         run("Student A", 1);
         run("Student A", 2);
         Files.delete(out.resolve("totals.csv"));
@@ -85,6 +86,7 @@ class EditsTest {
 
         assertThat(out.resolve("feedback").toFile().list()).containsExactly("feedback-Student-A.html");
         assertThat(textsOfCopies()).containsExactly("Well done");
+        assertThat(lines()).anyMatch(line -> line.contains("feedback-Student-B.html, which is now deleted,"));
     }
 
     @Test
@@ -180,7 +182,7 @@ class EditsTest {
                 Map.of(1, new Grade.Score("One", points, 5)), List.of(), List.of(), List.of(), Grade.Copies.NONE)));
             var feedback = new Feedback(term);
             new GradeTable(term, feedback).writeTo(files);
-            feedback.writeTo(files, new PathFilter(List.of()));
+            feedback.writeTo(files, List.of());
             new Imports(term, false, Terminal.recording(new ArrayList<>())).writeTo(files, List.of("02-a"), true);
         }
     }

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A feedback page")
 class PathFilterTest {
-    private static final Path HOME = Path.of("/users/the instructor").toAbsolutePath();
+    private static final String HOME = "/users/the instructor";
 
-    private final PathFilter filter = new PathFilter(List.of(HOME, HOME.resolve("my course")));
+    private final PathFilter filter = new PathFilter(List.of(HOME, HOME + "/my course", "/in", "/"));
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -25,6 +25,8 @@ class PathFilterTest {
         Seed 3 fails. Open this page in a browser: fil ...                   | Seed 3 fails.
         Seed 3 fails. page: file:///a/seed-3.html replay: seed 3             | Seed 3 fails. replay: seed 3
         loaded from jar:file:/opt/lib.jar, twice                             | loaded from lib.jar, twice
+        at file:/o'brien/K%C3%BCrs%20(2027),x/A.class and more               | at A.class and more
+        / by zero. It printed target/lab/grade/7/node-1.log                  | / by zero. It printed node-1.log
         NoSuchFileException: ~/my course/tmp/0.log.                          | NoSuchFileException: 0.log.
         cannot read ~/week-1 (denied)                                        | cannot read (a path) (denied)
         your home is ~                                                       | your home is (a path)
@@ -35,26 +37,26 @@ class PathFilterTest {
         """)
     @DisplayName("shows no path or address on the instructor's computer, even if it's cut off or from another clone")
     void removed(String failure, String shown) {
-        assertThat(filter.apply(failure.replace("~", HOME.toString().replace('\\', '/')))).isEqualTo(shown);
+        assertThat(filter.apply(failure.replace("~", HOME))).isEqualTo(shown);
     }
 
     @Test
     @DisplayName("keeps the paths that belong to a lab")
     void kept() {
-        var failure = "Missing file: /controller, /users/1 and /var/lib/data. See labs/02-segments/A.java, or type ./lab hint ...";
+        var failure = "Missing file: /controller, /users/1, /in-sync and /tmp/kafka-logs. See labs/A.java, or ./lab hint ...";
 
         assertThat(filter.apply(failure)).isEqualTo(failure);
     }
 
     @Test
-    @DisplayName("is filtered although the grade book has the path, which the instructor's table still shows")
+    @DisplayName("hides the folder of any week in the grade book, which the instructor's table still shows")
     void page(@TempDir Path out) throws IOException {
-        var origin = new Grade.Origin("week", "A", Sender.NONE, "A", "", "", "");
-        var grade = Grade.without(origin, "02-a", Grade.State.NOT_GRADED, "cannot read " + out.resolve("A.zip"));
+        var origin = new Grade.Origin("/usb/week 1", "A", Sender.NONE, "A", "", "", "");
+        var grade = Grade.without(origin, "02-a", Grade.State.NOT_GRADED, "cannot read /usb/week 1/A.zip");
 
         SmallClass.writePages(new GradeBook(out, lab -> List.of()).save(List.of(grade)), out);
 
         assertThat(out.resolve("feedback/feedback-A.html")).content(UTF_8).contains("<li>cannot read A.zip</li>");
-        assertThat(out.resolve("grades.csv")).content(UTF_8).contains(out.toString());
+        assertThat(out.resolve("grades.csv")).content(UTF_8).contains("/usb/week 1/A.zip");
     }
 }

@@ -55,7 +55,7 @@ record SmallClass(Path folder) {
         var files = new OutputFiles(out, Terminal.recording(new ArrayList<>()));
         var feedback = new Feedback(term);
         new GradeTable(term, feedback).writeTo(files);
-        feedback.writeTo(files, new PathFilter(List.of(out)));
+        feedback.writeTo(files, List.of());
         return files;
     }
 
