@@ -102,7 +102,7 @@
     - ShareConsumerTest.testDescribeShareGroupOffsetsForEmptySharePartition
 
 - kind: DIFFERENCE
-  line: This page compares the broker with Apache Kafka 4.4.0
+  line: This page compares the large broker with Apache Kafka 4.4.0
   why: These tests of 4.3.1 expect other exceptions than the client of 4.4.0 throws for a lost connection.
   onKafkaToo: true
   errors:
@@ -115,7 +115,7 @@
     - ShareConsumerTest.testLeaderRestartWithoutLeadershipChangeImplicitAcknowledgement
 
 - kind: DIFFERENCE
-  line: This page compares the broker with Apache Kafka 4.4.0
+  line: This page compares the large broker with Apache Kafka 4.4.0
   why: Kafka marks it as flaky (KAFKA-18031), so neither result can be expected. It counts as a failure.
   skip: true
   tests:
