@@ -880,7 +880,8 @@
         <module>labs/tools/kafka-tests</module>
       </modules>
     </profile>
-    <!-- -Dtest=NAME runs this test, even if it is long. With `-pl MODULE -am`, only MODULE fails if it runs no test. -->
+    <!-- -Dtest=NAME runs this test, even if it is long. With `-pl MODULE -am`, only MODULE fails if it runs no test.
+         NAME may also match tests of the modules that MODULE builds on, unless it begins with `*`, as `*Check` does. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -895,6 +896,8 @@
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>${failIfNoTests}</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>${failIfNoTests}</failsafe.failIfNoSpecifiedTests>
+        <skipTests>${isOnlyBuilt}</skipTests>
+        <skipITs>${isOnlyBuilt}</skipITs>
       </properties>
       <build>
         <plugins>
@@ -912,6 +915,20 @@
                   <name>failIfNoTests</name>
                   <value>-pl ${session.request.selectedProjects}</value>
                   <regex>-pl \[(|(.*[/\\])?\Q${project.file.parentFile.name}\E[/\\]?|.*:${project.artifactId})]</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+              <execution>
+                <id>is-only-built</id>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <!-- true if NAME begins with `*`, and this module is in the build only because of -am -->
+                  <name>isOnlyBuilt</name>
+                  <value>${session.request.makeBehavior} ${session.request.selectedProjects} -Dtest=${test}</value>
+                  <regex>^make-upstream \[(?!(.*[/\\ ])?\Q${project.file.parentFile.name}\E[/\\]?[,\]]|.*:${project.artifactId}[,\]]).+] -Dtest=\*.*</regex>
                   <replacement>true</replacement>
                   <failIfNoMatch>false</failIfNoMatch>
                 </configuration>
