@@ -1,7 +1,5 @@
 package brokerfromscratch.checks.kubernetes;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,12 +14,12 @@ record Tool(String name) {
     /** @param output of both streams */
     record Result(int exitCode, String output) {}
 
-    /** Skips the test if this machine does not have the program. */
+    /** Fails if this machine does not have the program, because a run that skips all its checks would look like a pass. */
     Tool required(String how) throws IOException {
         try {
             run("", "version");
         } catch (IOException e) {
-            assumeTrue(false, "not checked: " + name + " is missing; " + how);
+            throw new IOException(name + " is missing; " + how, e);
         }
         return this;
     }
