@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.testkit.ApacheCluster;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +62,7 @@ class ReassignToolCheck {
     }
 
     private List<String> tool(String... options) throws Exception {
-        var command = Processes.java("-cp", System.getProperty("apache.kafka.libs") + File.separator + "*",
+        var command = Processes.java("-cp", ApacheCluster.classPath(),
                 "org.apache.kafka.tools.reassign.ReassignPartitionsCommand", "--bootstrap-server", brokers);
         command.addAll(List.of(options));
         return KafkaToolsCheck.run("", command);

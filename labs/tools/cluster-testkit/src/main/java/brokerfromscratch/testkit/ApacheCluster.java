@@ -2,6 +2,7 @@ package brokerfromscratch.testkit;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -27,10 +28,14 @@ public final class ApacheCluster extends BrokerCluster {
 
     /** Returns the folder with Kafka's jars as a class path. */
     public static String classPath() {
-        var libs = System.getProperty("apache.kafka.libs");
-        if (libs == null) {
+        var libs = System.getProperty("apache.kafka.libs", "");
+        if (libs.isBlank()) {
             throw new IllegalStateException("the jars of Apache Kafka are missing: set -Dapache.kafka.libs=FOLDER");
         }
-        return Path.of(libs).toAbsolutePath() + "/*";
+        var folder = Path.of(libs).toAbsolutePath();
+        if (!Files.isDirectory(folder)) {
+            throw new IllegalStateException("there is no folder " + folder + ": give -Dapache.kafka.libs an absolute path");
+        }
+        return folder + "/*";
     }
 }

@@ -7,8 +7,8 @@ import brokerfromscratch.brokers.ApacheKafka;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.metrics.Exporter;
 import brokerfromscratch.brokers.metrics.Samples;
+import brokerfromscratch.testkit.ApacheCluster;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,8 +129,7 @@ class MetricsDifferentialCheck {
     @Test
     @DisplayName("have the values of Apache Kafka's while replicas move, a broker is killed, and a directory fails")
     void sameValues(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws Exception {
-        var kafka = readings(folder.resolve("kafka"),
-                ApacheKafka.of(System.getProperty("apache.kafka.libs") + File.separator + "*"));
+        var kafka = readings(folder.resolve("kafka"), ApacheKafka.of(ApacheCluster.classPath()));
         var ours = readings(folder.resolve("ours"), BrokerJar.of(JAR));
         var names = new TreeSet<>(ours.stream().flatMap(Reading::names).toList());
 
