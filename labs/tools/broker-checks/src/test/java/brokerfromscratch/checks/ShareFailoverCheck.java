@@ -4,6 +4,7 @@ import static brokerfromscratch.checks.Queue.finish;
 import static brokerfromscratch.checks.Queue.take;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
@@ -35,6 +36,7 @@ class ShareFailoverCheck {
     @Test
     @DisplayName("gets each job, and no confirmed one again, while its leader and its coordinator are killed")
     void survivesKills(Cluster cluster, Clients clients) throws Exception {
+        assumeTrue(cluster.brokerIds().size() == 3, "not checked: needs three brokers, but -Pcontainers starts only one");
         try (var queue = new Queue("jobs", cluster, clients)) {
             clients.admin().listConsumerGroupOffsets("any").all().get();              // waits for a coordinator
             var coordinator = clients.leader("__consumer_offsets", 0);

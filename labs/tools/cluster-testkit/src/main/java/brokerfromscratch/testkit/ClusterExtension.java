@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterClassTemplateInvocationCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -24,6 +26,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Implements {@link ClusterTest}: starts a cluster for each run of a class, and creates clients for each test. */
 public final class ClusterExtension implements ClassTemplateInvocationContextProvider {
+    private static final Set<ClusterKind> THREE_BROKERS =
+        Set.of(ClusterKind.THREE_IN_JVM, ClusterKind.THREE_PROCESSES, ClusterKind.WITH_TWO_FINISHED);
+
     @Override
     public boolean supportsClassTemplate(ExtensionContext context) {
         return AnnotationSupport.isAnnotated(context.getRequiredTestClass(), ClusterTest.class);
@@ -33,7 +38,13 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
     public Stream<ClassTemplateInvocationContext> provideClassTemplateInvocationContexts(ExtensionContext context) {
         var annotation = AnnotationSupport.findAnnotation(context.getRequiredTestClass(), ClusterTest.class).orElseThrow();
         var settings = parse(annotation.settings());
-        return kinds(annotation).map(kind -> new ClassOnCluster(kind, settings));
+        return kinds(annotation).map(kind -> new ClassOnCluster(kind, () -> start(kind, annotation, settings)));
+    }
+
+    /** Apache Kafka replaces three of our brokers with three of its own, if the class can't do with fewer. */
+    private static Cluster start(ClusterKind kind, ClusterTest annotation, Map<String, String> settings) {
+        var needsThree = Arrays.stream(annotation.on()).allMatch(THREE_BROKERS::contains);
+        return kind == ClusterKind.APACHE && needsThree ? ThreeBrokerCluster.startApache(settings) : kind.start(settings);
     }
 
     private static Stream<ClusterKind> kinds(ClusterTest annotation) {
@@ -50,7 +61,7 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
         return byKey;
     }
 
-    private record ClassOnCluster(ClusterKind kind, Map<String, String> settings) implements ClassTemplateInvocationContext {
+    private record ClassOnCluster(ClusterKind kind, Supplier<Cluster> start) implements ClassTemplateInvocationContext {
         @Override
         public String getDisplayName(int invocationIndex) {
             return "on " + kind;
@@ -58,7 +69,7 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            return List.of(new ClusterLifecycle(kind, settings));
+            return List.of(new ClusterLifecycle(start));
         }
     }
 
@@ -66,19 +77,17 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
     private static final class ClusterLifecycle implements BeforeClassTemplateInvocationCallback,
             AfterClassTemplateInvocationCallback, BeforeEachCallback, ParameterResolver, AfterTestExecutionCallback,
             AfterEachCallback {
-        private final ClusterKind kind;
-        private final Map<String, String> settings;
+        private final Supplier<Cluster> start;
         private Cluster cluster;
         private Clients clients;            // null until a test asks for them
 
-        ClusterLifecycle(ClusterKind kind, Map<String, String> settings) {
-            this.kind = kind;
-            this.settings = settings;
+        ClusterLifecycle(Supplier<Cluster> start) {
+            this.start = start;
         }
 
         @Override
         public void beforeClassTemplateInvocation(ExtensionContext context) {
-            cluster = kind.start(settings);
+            cluster = start.get();
         }
 
         @Override

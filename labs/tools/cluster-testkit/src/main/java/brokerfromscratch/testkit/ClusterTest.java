@@ -16,7 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Constructors, lifecycle methods and tests can have parameters of the types {@link Cluster} and {@link Clients}. The
  * clients are closed after each test. A test fails after two minutes.
  *
- * <p>{@code -Dcluster=APACHE}, or any other {@link ClusterKind}, overrides {@link #on} for all classes.
+ * <p>{@code -Dcluster=APACHE}, or any other {@link ClusterKind}, overrides {@link #on} for all classes. Apache Kafka has
+ * three nodes if all kinds in {@link #on} have three, and otherwise one.
  */
 @ClassTemplate
 @ExtendWith(ClusterExtension.class)
