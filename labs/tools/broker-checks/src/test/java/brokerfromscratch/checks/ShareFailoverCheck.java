@@ -21,6 +21,7 @@ import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
 @PublicProtocol
@@ -34,6 +35,7 @@ class ShareFailoverCheck {
     private final Set<String> confirmed = new TreeSet<>();
 
     @Test
+    @Timeout(300)                       // three nodes of Kafka need almost two minutes on a busy machine
     @DisplayName("gets each job, and no confirmed one again, while its leader and its coordinator are killed")
     void survivesKills(Cluster cluster, Clients clients) throws Exception {
         assumeTrue(cluster.brokerIds().size() == 3, "not checked: needs three brokers, but -Pcontainers starts only one");
