@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Builds the command line that starts Apache Kafka as a {@code Broker}. */
@@ -31,6 +32,12 @@ public final class ApacheKafka {
     /** Returns whether Apache Kafka has run in the folder of a {@code Broker}. */
     public static boolean hasUsed(Path folder) {
         return Files.exists(folder.resolve(LOGGING));
+    }
+
+    /** Kafka keeps the state of share groups in a topic, which by default it can't create with fewer than three nodes. */
+    static Map<String, String> shareStateOn(int nodes) {
+        return nodes >= BrokerCluster.THREE ? Map.of() : Map.of("share.coordinator.state.topic.replication.factor", "1",
+            "share.coordinator.state.topic.min.isr", "1");
     }
 
     /** Kafka needs a data folder that was formatted with the same settings. */

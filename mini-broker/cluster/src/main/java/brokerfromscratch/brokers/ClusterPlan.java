@@ -77,7 +77,7 @@ public final class ClusterPlan {
 
     /** Plans processes of Apache Kafka, whose jars are on this class path. */
     public static ClusterPlan apache(int size, String classPath) {
-        return processes(size, ApacheKafka.of(classPath)).withQuorum();
+        return processes(size, ApacheKafka.of(classPath)).withQuorum().with(ApacheKafka.shareStateOn(size));
     }
 
     public int size() {

@@ -137,6 +137,7 @@ public final class NodeSettings {
         lines.keySet().removeAll(List.of(LISTENERS, ADVERTISED));
         lines.putIfAbsent(TRANSACTION_REPLICAS, "" + nodes);
         lines.putIfAbsent(TRANSACTION_MIN_ISR, "" + (nodes / 2 + 1));
+        ApacheKafka.shareStateOn(nodes).forEach(lines::putIfAbsent);
         return voters(nodes, voter);
     }
 
