@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import minibroker.runtime.Pacer;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.CommitFailedException;
@@ -70,11 +72,11 @@ class TransactionsCheck {
     @DisplayName("may have more partitions than the broker writes or sends in one turn")
     void manyPartitions() throws Exception {
         var all = IntStream.range(0, Pacer.MAX_STEPS + 10).mapToObj(i -> new TopicPartition("wide", i)).toList();
-        clients.createTopic("wide", all.size());
+        clients.admin().createTopics(List.of(new NewTopic("wide", Optional.of(all.size()), Optional.empty()))).all().get();
         var consumer = consumer();
         consumer.assign(all);
         consumer.seekToBeginning(all);
-        consumer.endOffsets(all);                               // waits until all logs are open
+        consumer.endOffsets(all, Duration.ofMinutes(1));        // waits until all logs are open, which takes Kafka a while
         var producer = clients.producer(Map.of("transactional.id", name, "linger.ms", 1_000, "delivery.timeout.ms", 120_000));
         producer.initTransactions();
 
