@@ -62,7 +62,7 @@ class MomentCheck {
             assertThat(order(sharers)).as("the share group's jobs").containsExactlyInAnyOrderElementsOf(OFFSETS);
             assertThat(sharers.done.get(order(sharers).indexOf(0L)).job().deliveryCount())
                     .as("the deliveries of job 0").contains((short) 2);
-            until("the start offset is after the last job", () -> startOffset(admin) == JOBS);
+            until("the start offset is after the last job", () -> hasPassedAllJobs(admin));
         }
         System.out.println("With your code, quick jobs passed the slow one, and the job of the killed worker came again.");
     }
@@ -97,9 +97,12 @@ class MomentCheck {
         return workers.done.stream().map(done -> done.job().offset()).toList();
     }
 
-    private static long startOffset(Admin admin) throws Exception {
-        return admin.listShareGroupOffsets(Map.of(Kind.SHARE.name(), new ListShareGroupOffsetsSpec()))
-                .partitionsToOffsetInfo(Kind.SHARE.name()).get().get(new TopicPartition(Workers.TOPIC, 0)).startOffset();
+    /** The start offset that Apache Kafka reports is one write behind, so there only the lag shows that no job is left. */
+    private static boolean hasPassedAllJobs(Admin admin) throws Exception {
+        var progress = admin.listShareGroupOffsets(Map.of(Kind.SHARE.name(), new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo(Kind.SHARE.name()).get().get(new TopicPartition(Workers.TOPIC, 0));
+        var isOnKafka = List.of("APACHE", "TESTCONTAINERS").contains(System.getProperty("cluster", ""));
+        return isOnKafka ? progress.lag().orElse(-1L) == 0 : progress.startOffset() == JOBS;
     }
 
     private static void until(String what, Callable<Boolean> condition) {
