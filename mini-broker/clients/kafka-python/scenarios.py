@@ -13,7 +13,7 @@ import time
 
 import kafka
 from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
-from kafka.errors import MessageSizeTooLargeError, ProducerFencedError, TopicAlreadyExistsError
+from kafka.errors import MessageSizeTooLargeError, NodeNotReadyError, ProducerFencedError, TopicAlreadyExistsError
 
 import login
 
@@ -235,9 +235,17 @@ def begin(producer, records, *targets):
 # ---- what all scenarios use ----
 
 def new_topic(name, partitions=1):
+    """After a broker's restart, the admin client fails without sending anything until its reconnect backoff is over."""
     topic = PREFIX + "-" + name
-    admin.create_topics({topic: {"num_partitions": partitions, "replication_factor": 1}})
-    return topic
+    deadline = time.monotonic() + PATIENCE_S
+    while True:
+        try:
+            admin.create_topics({topic: {"num_partitions": partitions, "replication_factor": 1}})
+            return topic
+        except NodeNotReadyError:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(0.05)
 
 
 def producer_with(**settings):
