@@ -24,8 +24,10 @@ final class PathFilter implements UnaryOperator<String> {
 
     private static final String BEGINS = "(?<![\\p{L}\\p{N}_./\\\\])";
     private static final String ENDS = "(?![\\p{L}\\p{N}_-])";
-    /** The folder in which any clone runs the submissions. The clone's path may contain blanks. */
-    private static final String WORK = "(?:(?:[A-Z]:\\\\|/(?! ))(?:(?! /|\\. )[^:;\"])*?)?target[/\\\\]lab[/\\\\]grade";
+    /** Any clone, recognized by one of its folders. Its own path may contain blanks. */
+    private static final String CLONE = "(?:[A-Z]:\\\\|/(?! ))(?:(?! /|\\. )[^:;\"])*?[/\\\\](?:target|labs|solutions)" + ENDS;
+    /** The folder in which the submissions run, as seen from the clone. */
+    private static final String WORK = "target[/\\\\]lab[/\\\\]grade";
     private static final String BELOW = "((?:[^\\s:;,\"'()\\[\\]]*[^\\s:;,\"'()\\[\\].])?)";
 
     private final Pattern path;
@@ -36,8 +38,8 @@ final class PathFilter implements UnaryOperator<String> {
             .sorted(Comparator.comparing(String::length).reversed()).toList();
         var cutOff = longestFirst.stream()
             .flatMap(folder -> IntStream.range(2, folder.length()).mapToObj(end -> folder.substring(0, end))).distinct().toList();
-        path = Pattern.compile(BEGINS + "(?:" + WORK + "|" + anyOf(cutOff) + "(?= ?\\.\\.\\.)|" + anyOf(longestFirst) + ENDS + ")"
-            + BELOW);
+        var beginnings = String.join("|", CLONE, WORK, anyOf(cutOff) + "(?= ?\\.\\.\\.)", anyOf(longestFirst) + ENDS);
+        path = Pattern.compile(BEGINS + "(?:" + beginnings + ")" + BELOW);
     }
 
     private static String anyOf(List<String> texts) {

@@ -33,6 +33,7 @@ class PathFilterTest {
         cannot read ~/my co ...                                              | cannot read (a path) ...
         /an old/clone/target/lab/grade/7/run1/A.java:3: error                | A.java:3: error
         in C:\\An old\\clone\\target\\lab\\grade\\7\\A.java:3                | in A.java:3
+        /an old/clone/labs/tools/target/libs/a.jar:/an old/clone/labs/to ... | a.jar:(a path) ...
         in target/lab/grade/7/run1/A.java:3                                  | in A.java:3
         """)
     @DisplayName("shows no path or address on the instructor's computer, even if it's cut off or from another clone")
