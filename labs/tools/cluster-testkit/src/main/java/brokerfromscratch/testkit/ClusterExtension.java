@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /** Implements {@link ClusterTest}: starts a cluster for each run of a class, and creates clients for each test. */
 public final class ClusterExtension implements ClassTemplateInvocationContextProvider {
@@ -126,7 +127,8 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
         /** Prints the broker's output after a failed test. A broker in this JVM has already printed its own. */
         @Override
         public void afterTestExecution(ExtensionContext context) {
-            if (context.getExecutionException().isPresent() && !cluster.lastWords().isEmpty()) {
+            var failure = context.getExecutionException().filter(thrown -> !(thrown instanceof TestAbortedException));
+            if (failure.isPresent() && !cluster.lastWords().isEmpty()) {
                 System.err.println(context.getDisplayName() + " failed. The broker's last output:\n" + cluster.lastWords());
             }
         }
