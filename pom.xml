@@ -881,7 +881,7 @@
       </modules>
     </profile>
     <!-- -Dtest=NAME runs this test, even if it is long. With `-pl MODULE -am`, only MODULE fails if it runs no test.
-         NAME may also match tests of the modules that MODULE builds on, unless it begins with `*`, as `*Check` does. -->
+         NAME may also match tests of the modules that MODULE builds on, unless it is `*Check`. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -925,10 +925,10 @@
                   <goal>regex-property</goal>
                 </goals>
                 <configuration>
-                  <!-- true if NAME begins with `*`, and this module is in the build only because of -am -->
+                  <!-- true if NAME is `*Check`, and this module is in the build only because of -am -->
                   <name>isOnlyBuilt</name>
                   <value>${session.request.makeBehavior} ${session.request.selectedProjects} -Dtest=${test}</value>
-                  <regex>^make-upstream \[(?!(.*[/\\ ])?\Q${project.file.parentFile.name}\E[/\\]?[,\]]|.*:${project.artifactId}[,\]]).+] -Dtest=\*.*</regex>
+                  <regex>^make-upstream \[(?!(.*[/\\ ])?\Q${project.file.parentFile.name}\E([/\\](pom\.xml)?)?[,\]]|.*:${project.artifactId}[,\]]).+] -Dtest=\*Check$</regex>
                   <replacement>true</replacement>
                   <failIfNoMatch>false</failIfNoMatch>
                 </configuration>
