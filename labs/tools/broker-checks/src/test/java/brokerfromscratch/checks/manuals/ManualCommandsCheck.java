@@ -18,12 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualCommandsCheck {
     private static final String LONG_TESTS = "labs/tools/LONG-TESTS.md";
     private static final String KAFKA_TESTS = "labs/tools/kafka-tests/";
-    private static final TestSources OUR_TESTS =
-        TestSources.below(Stream.of("book", "labs", "mini-broker", "solutions").map(ROOT::resolve));
 
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {LONG_TESTS, KAFKA_TESTS + "README.md", "labs/tools/registry-server/README.md",
-        "mini-broker/TESTING.md", "mini-broker/bench/README.md", "mini-broker/deploy/kind/README.md"})
+        "mini-broker/TESTING.md", "mini-broker/bench/README.md", "mini-broker/deploy/kind/README.md", "CONTRIBUTING.md"})
     @DisplayName("name only tests, profiles and modules that exist")
     void names(String page) throws IOException {
         assertThat(missingIn(read(page))).as("after a renaming, update %s, too", page).isEmpty();
@@ -42,18 +40,18 @@ class ManualCommandsCheck {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        `"-Dtest=PowerCutCheck,GoneCheck"`                                         | no test GoneCheck
+        `"-Dtest=ManualCommandsCheck,GoneCheck"`                                   | no test GoneCheck
         `-Dtest='*GoneCheck'`                                                      | no test *GoneCheck
-        `-Dtest=RunbooksCheck#gone`                                                | no test RunbooksCheck#gone
-        `mvn -pl book verify`, or the same with `-Dtest=PowerCutCheck`             | no test PowerCutCheck
-        `-Pgone -Dtest=PowerCutCheck`                                              | no profile gone
+        `-Dtest=ManualCommandsCheck#gone`                                          | no test ManualCommandsCheck#gone
+        `mvn -pl book verify`, or the same with `-Dtest=ManualCommandsCheck`       | no test ManualCommandsCheck
+        `-Pgone -Dtest=ManualCommandsCheck`                                        | no profile gone
         `mvn -pl book verify -Papache`                                             | no profile apache
         `mvn -pl gone -am verify`                                                  | no module gone
         `mvn -f gone verify`                                                       | no module gone
         `mvn -pl labs/tools/kafka-tests verify`                                    | no module labs
         Run `GoneCheck`.                                                           | no test GoneCheck
-        `RunbooksCheck.gone` fails.                                                | no test RunbooksCheck#gone
-        `RunbooksCheck` has the methods `restore` and `gone`.                      | no test RunbooksCheck#gone
+        `ManualCommandsCheck.gone` fails.                                          | no test ManualCommandsCheck#gone
+        `ManualCommandsCheck` has the methods `names` and `gone`.                  | no test ManualCommandsCheck#gone
         `"-Dclasses=kafka.server.FetchRequestTest,kafka.server.GoneTest#test.*"`   | no test GoneTest
         """)
     @DisplayName("are reported if they name something else, whatever the line breaks")
@@ -67,7 +65,7 @@ class ManualCommandsCheck {
     private static List<String> missingIn(String text) throws IOException {
         var page = new ManualPage(text);
         var kafkaClasses = read(KAFKA_TESTS + "classes.txt").lines().toList();
-        var tests = page.tests().stream().filter(test -> !OUR_TESTS.has(test) && !isListed(test, kafkaClasses));
+        var tests = page.tests().stream().filter(test -> !TestSources.ALL.has(test) && !isListed(test, kafkaClasses));
         return Stream.concat(page.commands().stream().flatMap(MavenCommand::missing), tests.map(test -> "no test " + test))
             .toList();
     }

@@ -30,11 +30,14 @@ record MavenCommand(String line) {
             .map(id -> "no profile " + id);
     }
 
-    /** A test of the same name in another module doesn't count. */
     private Stream<String> missingTests() {
-        return lastValues("-Dtest=").stream()
-            .filter(test -> !TestSources.below(selected().map(module -> module.folder().resolve("src/test"))).has(test))
-            .map(test -> "no test " + test);
+        return lastValues("-Dtest=").stream().filter(test -> !sourcesFor(test).has(test)).map(test -> "no test " + test);
+    }
+
+    /** A single test must be in a selected module. A pattern may be meant for the modules that {@code -am} adds. */
+    private TestSources sourcesFor(String test) {
+        return test.contains("*") ? TestSources.ALL
+            : TestSources.below(selected().map(module -> module.folder().resolve("src/test")));
     }
 
     private Pom project() {

@@ -11,15 +11,16 @@ import java.util.stream.Stream;
 
 /** The Java files in which a test's name is looked up. */
 record TestSources(List<Path> files) {
+    static final TestSources ALL = below(Stream.of("book", "labs", "mini-broker", "solutions").map(MavenCommand.ROOT::resolve));
     private static final Pattern SUPERCLASS = Pattern.compile("(?m)^(?:\\w+ )*class \\w+ extends (\\w+)");
 
     static TestSources below(Stream<Path> folders) {
         return new TestSources(folders.map(Path::toFile).flatMap(TestSources::javaFiles).toList());
     }
 
-    /** @param test {@code Class} or {@code Class#method}, where {@code *} in the name of the class stands for any text */
+    /** @param test {@code Class} or {@code Class#method}; {@code *} stands for any text in the class, and folders are ignored */
     boolean has(String test) {
-        var parts = test.split("#");
+        var parts = test.substring(test.lastIndexOf('/') + 1).split("#");
         var type = Pattern.quote(parts[0]).replace("*", "\\E\\w*\\Q");
         var fileName = Pattern.compile(type + "\\.java").asMatchPredicate();
         return files.stream().filter(file -> fileName.test(file.getFileName().toString())).map(TestSources::read)
