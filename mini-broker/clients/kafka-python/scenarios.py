@@ -235,7 +235,7 @@ def begin(producer, records, *targets):
 # ---- what all scenarios use ----
 
 def new_topic(name, partitions=1):
-    """After a broker's restart, the admin client fails without sending anything until its reconnect backoff is over."""
+    """Creates a topic. It retries because, after a broker's restart, the admin client fails until its reconnect backoff ends."""
     topic = PREFIX + "-" + name
     deadline = time.monotonic() + PATIENCE_S
     while True:

@@ -38,7 +38,7 @@ class ShareFailoverCheck {
     @Timeout(300)                       // three nodes of Kafka need almost two minutes on a busy machine
     @DisplayName("gets each job, and no confirmed one again, while its leader and its coordinator are killed")
     void survivesKills(Cluster cluster, Clients clients) throws Exception {
-        assumeTrue(cluster.brokerIds().size() == 3, "not checked: needs three brokers, but -Pcontainers starts only one");
+        assumeTrue(cluster.brokerIds().size() == 3, "not checked: needs three brokers");
         try (var queue = new Queue("jobs", cluster, clients)) {
             clients.admin().listConsumerGroupOffsets("any").all().get();              // waits for a coordinator
             var coordinator = clients.leader("__consumer_offsets", 0);

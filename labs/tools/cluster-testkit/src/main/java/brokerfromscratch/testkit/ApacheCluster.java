@@ -34,7 +34,8 @@ public final class ApacheCluster extends BrokerCluster {
         }
         var folder = Path.of(libs).toAbsolutePath();
         if (!Files.isDirectory(folder)) {
-            throw new IllegalStateException("there is no folder " + folder + ": give -Dapache.kafka.libs an absolute path");
+            throw new IllegalStateException("-Dapache.kafka.libs needs the absolute path of a folder, but there is none at "
+                + folder);
         }
         return folder + "/*";
     }

@@ -30,7 +30,10 @@ public enum ClusterKind {
      */
     WITH_TWO_FINISHED("mini-broker in this JVM, with two others"),
 
-    /** Apache Kafka in a separate process, with the jars in the folder that {@code -Dapache.kafka.libs} names. */
+    /**
+     * Apache Kafka in a separate process, with the jars in the folder that {@code -Dapache.kafka.libs} names. A
+     * {@link ClusterTest} that needs three brokers gets three such processes.
+     */
     APACHE("Apache Kafka in a process of its own"),
 
     /**
