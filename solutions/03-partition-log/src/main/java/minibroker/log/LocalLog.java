@@ -84,6 +84,7 @@ final class LocalLog {
 
     /** Appends the batches to the active segment, or to a new one if that is due. Returns their position in the segment. */
     int append(ByteBuffer bytes, AppendBatches batches, long nowMs) throws IOException {
+        recoveryPoint.beforeAppend();
         if (rollRule.isDue(segments.active(), batches, nowMs)) {
             return appendToNewSegment(bytes, batches);
         }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>Invariant: everything before {@link #offset} was forced, including file names, so a start after a crash does not check it.
  * Therefore the offset moves forward only in the event that reports a completed force. Before the log is truncated to an
  * earlier offset, the checkpoint on disk is lowered ({@link Guard}). Otherwise, an old checkpoint would also cover records that
- * are written after the truncation.
+ * are written after the truncation. The same is done for a log that is opened with fewer records than its checkpoint covers.
  *
  * <p>After a failed force, nobody knows what is on disk, because Linux may drop the pages and report success for the next force.
  * Then the offset stays where it is, the log accepts no more appends, and the next start recovers everything after the offset.
@@ -41,6 +41,7 @@ final class RecoveryPoint {
     private long requestedUpTo;              // the worker has the jobs that move the offset this far
     private int truncations;                 // a force that began before a truncation does not cover what is written after it
     private boolean directoryForced;         // segments force their own names, but not that of their directory
+    private boolean isCheckpointAfterEnd;
     private EventLoop.Timer flushTimer;
     private Exception failure;
 
@@ -51,6 +52,7 @@ final class RecoveryPoint {
         this.background = background;
         this.guard = guard;
         this.offset = segments.active().baseOffset();
+        this.isCheckpointAfterEnd = files.salvage().forcedEnd() > segments.active().nextOffset();
     }
 
     long offset() {
@@ -146,6 +148,17 @@ final class RecoveryPoint {
         } catch (Exception e) {
             failed(e);
             throw e instanceof IOException diskError ? diskError : new IOException(e);
+        }
+    }
+
+    /**
+     * Lowers a checkpoint that is after the log's end. We don't do this when the log is opened, because the next start needs that
+     * checkpoint to notice the loss if this run ends before it has told the cluster.
+     */
+    void beforeAppend() throws IOException {
+        if (isCheckpointAfterEnd) {
+            guard.beforeTruncation(offset, Long.MAX_VALUE);
+            isCheckpointAfterEnd = false;
         }
     }
 

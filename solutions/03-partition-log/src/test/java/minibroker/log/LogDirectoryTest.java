@@ -387,6 +387,24 @@ class LogDirectoryTest {
     }
 
     @Test
+    @DisplayName("lowers the checkpoint of a log that has come back shorter, before new records take the lost offsets")
+    void checkpointsOfShortenedLogs() {
+        world.directory().startPeriodicTasks();
+        world.appendSmall(17).pass(61_000);
+        world.call(() -> {
+            world.node().disk().delete("readings-0/00000000000000000015.log");
+            world.node().disk().delete("readings-0/00000000000000000010.log");
+            return null;
+        });
+
+        world.killAndStart().killAndStart();
+        assertThat(world.directory().shortened()).as("a second start still notices the loss").containsEntry(READINGS, 15L);
+
+        world.appendSmall(1);
+        assertThat(text("recovery-point-offset-checkpoint")).isEqualTo("0\n1\nreadings 0 5\n");
+    }
+
+    @Test
     @DisplayName("applies retention every so often")
     void retention() {
         world.with("internal.segment.bytes", "1000", "retention.ms", "1000").killAndStart();
