@@ -41,7 +41,7 @@ public final class AtomicFile {
     public void replace(String text) throws IOException {
         write(name + TEMPORARY, true, text);
         storage.rename(name + TEMPORARY, name);
-        storage.forceDirectory(directory());
+        forceName();
     }
 
     /** The first half of {@link #replace}: writes the text to a file called {@code anyName}, and forces it if asked to. */
@@ -61,6 +61,10 @@ public final class AtomicFile {
     /** Deletes the file, and forces that. */
     public void delete() throws IOException {
         storage.delete(name);
+        forceName();
+    }
+
+    void forceName() throws IOException {
         storage.forceDirectory(directory());
     }
 

@@ -73,6 +73,8 @@ final class Checkpoints {
             var now = offsets.get();
             now.put(partition, offset);
             checkpoint.writeNow(now);
+        } else {
+            checkpoint.forceLowered();
         }
     }
 

@@ -34,6 +34,7 @@ public final class OffsetCheckpoint {
     private Map<TopicPartition, Long> onDisk = new LinkedHashMap<>();
     private int writesNow;
     private boolean workerIsWriting;
+    private boolean higherOffsetMayReturn;   // the worker's text has lowered one, and a power loss can undo its renaming
 
     public OffsetCheckpoint(Storage storage, String name) {
         this.storage = storage;
@@ -63,6 +64,15 @@ public final class OffsetCheckpoint {
         writesNow++;
         file.replace(format(offsets));
         onDisk = offsets;
+        higherOffsetMayReturn = false;
+    }
+
+    /** Makes sure that a start after a power loss finds no higher offsets than {@link #onDisk} returns. */
+    void forceLowered() throws IOException {
+        if (higherOffsetMayReturn) {
+            file.forceName();
+            higherOffsetMayReturn = false;
+        }
     }
 
     /** Deletes the file, which lowers all offsets to 0. */
@@ -98,6 +108,8 @@ public final class OffsetCheckpoint {
         }
         try {
             storage.rename(workersTemporary, file.name());
+            higherOffsetMayReturn |= onDisk.keySet().stream()
+                    .anyMatch(partition -> offsets.getOrDefault(partition, 0L) < onDisk(partition));
             onDisk = offsets;
         } catch (IOException e) {
             LOG.warn("Could not rename the checkpoint {} in {}: {}", file.name(), storage.location(), e.toString());

@@ -405,6 +405,24 @@ class LogDirectoryTest {
     }
 
     @Test
+    @DisplayName("lets no power loss bring back a checkpoint from before a truncation")
+    void checkpointsOfTruncatedLogs() {
+        world.appendSmall(4).restart();
+        world.directory().startPeriodicTasks();
+        world.appendSmall(1).pass(61_000);
+        assertThat(text("recovery-point-offset-checkpoint")).as("the worker has replaced 4").isEqualTo("0\n1\nreadings 0 0\n");
+        world.call(() -> {
+            world.log().truncateTo(2);
+            return null;
+        });
+
+        world.node().disk().keepOnlyForced();
+        world.losePowerAndStart();
+
+        assertThat(world.directory().shortened()).as("a truncation is no loss").isEmpty();
+    }
+
+    @Test
     @DisplayName("applies retention every so often")
     void retention() {
         world.with("internal.segment.bytes", "1000", "retention.ms", "1000").killAndStart();
