@@ -252,7 +252,14 @@ public final class ReplicatedPartition {
     }
 
     private boolean isSettled() {
-        return state().isr().size() == 3 && ends().stream().distinct().count() == 1;
+        return state().isr().size() == 3 && ends().stream().distinct().count() == 1 && !hasUncommittedDifference();
+    }
+
+    /** After a short outage, a former leader is still in sync, and its log can be as long as the new leader's, but different. */
+    private boolean hasUncommittedDifference() {
+        var leader = state().leader();
+        return highWatermark(leader) < log(leader).offsets().logEndOffset()
+                && nodes.keySet().stream().map(this::records).distinct().count() > 1;
     }
 
     // ---- what must be true ----
