@@ -36,7 +36,13 @@ final class CoordinatedTransaction {
     record Shared(EventLoop loop, Clock clock, CoordinatorLog log, ProducerIds ids, MarkerSender markers,
             CoordinatorEvents events) {}
 
-    private record Request(Function<StoredTransaction, Decision> decide, OptionalInt newTimeoutMs,
+    /**
+     * A request, and what to do with its answer.
+     *
+     * @param needsWrite whether it may succeed only after a write, even if it changes nothing. A coordinator that was replaced
+     *     may not know that yet, but it cannot commit a record
+     */
+    record Request(Function<StoredTransaction, Decision> decide, OptionalInt newTimeoutMs, boolean needsWrite,
             BiConsumer<Errors, ProducerIdAndEpoch> then) {}
 
     private final String transactionalId;
@@ -62,10 +68,9 @@ final class CoordinatedTransaction {
         stored = record;
     }
 
-    /** Decides a request when its turn has come, and calls {@code then} once with the answer. */
-    void submit(Function<StoredTransaction, Decision> decide, OptionalInt newTimeoutMs,
-            BiConsumer<Errors, ProducerIdAndEpoch> then) {
-        waiting.add(new Request(decide, newTimeoutMs, then));
+    /** Decides a request when its turn has come, and calls its {@code then} once with the answer. */
+    void submit(Request request) {
+        waiting.add(request);
         proceed();
     }
 
@@ -90,7 +95,8 @@ final class CoordinatedTransaction {
     private void decide(Request request) {
         var decision = request.decide().apply(stored);
         var isChanged = !decision.next().equals(stored.transaction());
-        if (isChanged || isInDoubt && stored != StoredTransaction.NEW) {
+        var needsWrite = isInDoubt || request.needsWrite() && decision.error() == Errors.NONE;
+        if (isChanged || needsWrite && stored != StoredTransaction.NEW) {
             var timeoutMs = request.newTimeoutMs().orElse(stored.timeoutMs());
             write(isChanged ? stored.with(decision.next(), timeoutMs, shared.clock().wallMs()) : stored,
                     error -> answer(request, error == Errors.NONE ? decision.error() : error));

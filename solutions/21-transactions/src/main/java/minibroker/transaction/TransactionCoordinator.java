@@ -20,6 +20,7 @@ import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
+import minibroker.transaction.CoordinatedTransaction.Request;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -80,7 +81,8 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
         if (error != Errors.NONE) {
             then.accept(error, ProducerIdAndEpoch.NONE);
         } else {
-            findOrCreate(producer.transactionalId()).submit(stored -> start(stored, producer), OptionalInt.of(timeoutMs), then);
+            findOrCreate(producer.transactionalId())
+                    .submit(new Request(stored -> start(stored, producer), OptionalInt.of(timeoutMs), false, then));
         }
     }
 
@@ -104,7 +106,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
      */
     void add(TransactionalProducer producer, List<TopicPartition> partitions, boolean verifyOnly,
             Consumer<Function<TopicPartition, Errors>> then) {
-        submit(producer, (stored, epoch) -> {
+        submit(producer, false, (stored, epoch) -> {
             var decision = TransactionStateMachine.add(stored.transaction(), epoch, partitions);
             return verifyOnly ? new Decision(stored.transaction(), decision.error()) : decision;
         }, (error, current) -> {
@@ -114,9 +116,13 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
         });
     }
 
-    /** Commits or aborts. With {@code raisesEpoch}, a delayed request of this transaction cannot become part of the next one. */
+    /**
+     * Commits or aborts. With {@code raisesEpoch}, a delayed request of this transaction cannot become part of the next one.
+     * Without it, a request that looks repeated may be about a later transaction, which only a newer coordinator knows. So it
+     * needs a write, too.
+     */
     void end(TransactionalProducer producer, boolean commit, boolean raisesEpoch, BiConsumer<Errors, ProducerIdAndEpoch> then) {
-        submit(producer, (stored, epoch) -> raisesEpoch ? endWithNextEpoch(stored, epoch, commit)
+        submit(producer, !raisesEpoch, (stored, epoch) -> raisesEpoch ? endWithNextEpoch(stored, epoch, commit)
                 : TransactionStateMachine.end(stored.transaction(), epoch, commit), then);
     }
 
@@ -139,19 +145,19 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
         return new Decision(ended.next().withNextEpoch(), ended.error());
     }
 
-    private void submit(TransactionalProducer producer, BiFunction<StoredTransaction, Integer, Decision> decide,
-            BiConsumer<Errors, ProducerIdAndEpoch> then) {
+    private void submit(TransactionalProducer producer, boolean needsWrite,
+            BiFunction<StoredTransaction, Integer, Decision> decide, BiConsumer<Errors, ProducerIdAndEpoch> then) {
         var error = availability(producer.transactionalId());
         var known = transactions.get(producer.transactionalId());
         if (error != Errors.NONE || known == null) {
             then.accept(error != Errors.NONE ? error : Errors.INVALID_PRODUCER_ID_MAPPING, ProducerIdAndEpoch.NONE);
             return;
         }
-        known.submit(stored -> {
+        known.submit(new Request(stored -> {
             var epoch = stored.epochOf(producer);
             return epoch.isPresent() ? decide.apply(stored, epoch.getAsInt())
                     : new Decision(stored.transaction(), Errors.INVALID_PRODUCER_ID_MAPPING);
-        }, OptionalInt.empty(), then);
+        }, OptionalInt.empty(), needsWrite, then));
     }
 
     private CoordinatedTransaction findOrCreate(String transactionalId) {
