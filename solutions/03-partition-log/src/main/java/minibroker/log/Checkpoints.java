@@ -52,6 +52,21 @@ final class Checkpoints {
         unopened.remove(partition);
     }
 
+    /** Returns the guard for one log. {@code logs} must be a view that always has all open logs. */
+    RecoveryPoint.Guard guard(TopicPartition partition, Collection<PartitionLog> logs) {
+        return new RecoveryPoint.Guard() {
+            @Override
+            public void beforeTruncation(long recoveryPoint, long logStartOffset) throws IOException {
+                lower(partition, recoveryPoint, logStartOffset, logs);
+            }
+
+            @Override
+            public void beforeAppend(long recoveryPoint) throws IOException {
+                lower(recoveryPoints, partition, recoveryPoint, () -> recoveryPoints(logs));
+            }
+        };
+    }
+
     /**
      * Lowers both offsets on disk if they are higher; see {@link RecoveryPoint.Guard}. The log start matters, too: if it were
      * after the end of the log, the next start would remove all records.
@@ -61,7 +76,7 @@ final class Checkpoints {
         try {
             lower(recoveryPoints, partition, recoveryPoint, () -> recoveryPoints(logs));
         } catch (IOException e) {
-            recoveryPoints.delete();                 // this needs no room, and only makes a start after a crash slower
+            recoveryPoints.delete();                 // needs no room; but a start after a crash then treats all logs as unforced
         }
         lower(logStarts, partition, logStartOffset, () -> logStarts(logs));
     }

@@ -238,7 +238,7 @@ public final class LogDirectory implements Logs {
         var files = new LogFiles(storage(), directory.name(), DerivedStates.fileSuffixesOf(states),
                 new Salvage(isOnlyCopy.test(partition), env.clock().wallMs(), forcedEnd, states));
         var log = PartitionLog.open(partition, files, background, states, logSettings, saved, intact ? saved.highWatermark() : 0,
-                (recoveryPoint, logStart) -> checkpoints.lower(name, recoveryPoint, logStart, logs.values()));
+                checkpoints.guard(name, logs.values()));
         if (existed && log.offsets().logEndOffset() < forcedEnd) {
             shortened.put(partition, forcedEnd);
         }

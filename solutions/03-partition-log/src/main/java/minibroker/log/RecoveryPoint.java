@@ -26,11 +26,13 @@ import org.slf4j.LoggerFactory;
 final class RecoveryPoint {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryPoint.class);
 
-    /** Lowers the checkpoints on disk before a log is truncated. */
-    @FunctionalInterface
+    /** Lowers the checkpoints on disk before other records take the offsets that they cover. */
     interface Guard {
         /** Returns after making sure that no checkpoint on disk has higher offsets for this log than these two. */
         void beforeTruncation(long recoveryPoint, long logStartOffset) throws IOException;
+
+        /** The same for the recovery point alone. It fails on a full disk, because an append can wait for room. */
+        void beforeAppend(long recoveryPoint) throws IOException;
     }
 
     private final LogFiles files;
@@ -157,7 +159,7 @@ final class RecoveryPoint {
      */
     void beforeAppend() throws IOException {
         if (isCheckpointAfterEnd) {
-            guard.beforeTruncation(offset, Long.MAX_VALUE);
+            guard.beforeAppend(offset);
             isCheckpointAfterEnd = false;
         }
     }

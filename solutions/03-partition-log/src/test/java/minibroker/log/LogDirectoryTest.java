@@ -389,6 +389,33 @@ class LogDirectoryTest {
     @Test
     @DisplayName("lowers the checkpoint of a log that has come back shorter, before new records take the lost offsets")
     void checkpointsOfShortenedLogs() {
+        loseForcedSegments();
+
+        world.killAndStart().killAndStart();
+        assertThat(world.directory().shortened()).as("a second start still notices the loss").containsEntry(READINGS, 15L);
+
+        world.appendSmall(1);
+        assertThat(text("recovery-point-offset-checkpoint")).isEqualTo("0\n1\nreadings 0 5\n");
+    }
+
+    @Test
+    @DisplayName("keeps the checkpoint, which other logs need too, and rejects those records while the disk is full")
+    void checkpointsOfShortenedLogsOnAFullDisk() {
+        loseForcedSegments();
+        world.killAndStart();
+        var disk = world.node().disk();
+        var capacity = disk.totalBytes();
+        disk.capacityBytes(capacity - disk.usableBytes());
+
+        assertThatThrownBy(() -> world.appendSmall(1)).hasMessageContaining("No space left");
+        assertThat(text("recovery-point-offset-checkpoint")).isEqualTo("0\n1\nreadings 0 15\n");
+
+        disk.capacityBytes(capacity);
+        world.appendSmall(1);
+        assertThat(text("recovery-point-offset-checkpoint")).isEqualTo("0\n1\nreadings 0 5\n");
+    }
+
+    private void loseForcedSegments() {
         world.directory().startPeriodicTasks();
         world.appendSmall(17).pass(61_000);
         world.call(() -> {
@@ -396,12 +423,6 @@ class LogDirectoryTest {
             world.node().disk().delete("readings-0/00000000000000000010.log");
             return null;
         });
-
-        world.killAndStart().killAndStart();
-        assertThat(world.directory().shortened()).as("a second start still notices the loss").containsEntry(READINGS, 15L);
-
-        world.appendSmall(1);
-        assertThat(text("recovery-point-offset-checkpoint")).isEqualTo("0\n1\nreadings 0 5\n");
     }
 
     @Test
