@@ -96,6 +96,11 @@ public final class SimClient implements FrameHandler {
         });
     }
 
+    /** Returns the broker to which the last request was sent. */
+    public InetSocketAddress lastBroker() {
+        return brokers.get((connections - 1) % brokers.size());
+    }
+
     boolean hasSeveralBrokers() {
         return brokers.size() > 1;
     }

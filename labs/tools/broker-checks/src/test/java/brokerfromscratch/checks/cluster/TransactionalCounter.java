@@ -1,9 +1,13 @@
 package brokerfromscratch.checks.cluster;
 
+import static java.util.Comparator.comparingInt;
+import static java.util.function.BinaryOperator.maxBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.checks.TransactionRequests;
 import brokerfromscratch.testkit.SimClient;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.RetriableException;
@@ -39,6 +44,7 @@ final class TransactionalCounter {
     private final List<TopicPartition> partitions;
     private final boolean isVersion2;
     private final SplittableRandom random;
+    private final Map<TopicPartition, PartitionRecord> latest = new HashMap<>();   // also if only dead brokers know it
     private Instance newest;
     private int attempts;
     private boolean isStopped;
@@ -60,6 +66,22 @@ final class TransactionalCounter {
     /** Sends no more requests, so a transaction may remain open. */
     void stop() {
         isStopped = true;
+    }
+
+    /**
+     * A leader that was replaced may not know that, and lacks the latest batches. Kafka's producer does not ask it, because it
+     * remembers the leader epoch. Ours asks one broker after the other, so it ignores a gap that such a leader reports.
+     */
+    private boolean mustRepeat(Object target, SimClient client, Errors error) {
+        var isOldLeader = target instanceof TopicPartition partition && !leads(client.lastBroker(), partition);
+        return error.exception() instanceof RetriableException || isOldLeader && error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+    }
+
+    private boolean leads(InetSocketAddress broker, TopicPartition partition) {
+        cluster.newest(partition.topic(), partition.partition())
+                .ifPresent(now -> latest.merge(partition, now, maxBy(comparingInt(PartitionRecord::leaderEpoch))));
+        return latest.containsKey(partition) && cluster.nodes.stream()
+                .anyMatch(node -> node.id == latest.get(partition).leader() && node.address().equals(broker));
     }
 
     private final class Instance {
@@ -128,7 +150,7 @@ final class TransactionalCounter {
             }
             var client = clients.computeIfAbsent(target, key -> cluster.newClient());
             client.askUntil(ApiKeys.forId(request.apiKey()), (short) version, request, response -> response,
-                    response -> !(TransactionRequests.errorOf(response).exception() instanceof RetriableException), response -> {
+                    response -> !mustRepeat(target, client, TransactionRequests.errorOf(response)), response -> {
                         var error = TransactionRequests.errorOf(response);
                         if (error == Errors.NONE) {
                             producer = producer.after(response);
