@@ -21,7 +21,7 @@ final class KeepReadingGoal implements Goal<GroupScene> {
         var polls = since.of(TOOK).where(took -> scene.events().before(took).endInRebalance());
         for (var took : polls.list()) {
             var isNewOwner = !since.before(took).of(GOT).by(took.consumer()).in(took.record().partition()).isEmpty();
-            if (!isNewOwner || scene.isRebalancing()) {    // otherwise, this partition's arrival was the end of the rebalance
+            if (!isNewOwner || scene.events().endInRebalance()) {      // otherwise, this partition's arrival ended the rebalance
                 return whyPossible(took, scene);
             }
         }

@@ -63,6 +63,14 @@ class GroupChallengesTest {
     }
 
     @Test
+    @DisplayName("counts a record that a new owner takes between two rounds of a rebalance at once")
+    void takenBetweenRounds() {
+        var scene = Games.scene(Games.play("challenge=free-group&protocol=cooperative&moves=stop-1,start-3,step,burst-d,step"));
+        assertThat(scene.state()).isEqualTo("handing over");
+        assertThat(new KeepReadingGoal().check(scene).text()).contains("took `d1`, `d2` and `d3` before the rebalance was over");
+    }
+
+    @Test
     @DisplayName("two timeouts on one batch are no endless rebalance if the newer protocol finds a way out")
     void wayOut() {
         var game = Games.play("challenge=endless-rebalance&protocol=consumer&static=on"
