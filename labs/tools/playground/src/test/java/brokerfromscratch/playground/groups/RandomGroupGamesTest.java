@@ -72,12 +72,22 @@ class RandomGroupGamesTest {
         var news = later.events().from(end.events().size());
         if (end.isAtRest()) {
             assertThat(news.list()).as("events after the group has come to rest").isEmpty();
-        } else {
-            assertThat(new EndlessRebalanceGoal().check(end).isReached()).as("a group that does not rest is in a circle")
-                .isTrue();
+        } else if (new EndlessRebalanceGoal().check(end).isReached()) {
             assertThat(later.isAtRest()).as("a circle has ended").isFalse();
+        } else {
+            assertThat(roundsSinceLastMove(end)).as("rounds of a circle that the game has not noticed").isLessThan(3);
         }
         assertThat(scenes.stream().flatMap(each -> each.skipped().stream()).distinct()).as("never processed")
             .noneMatch(later.processed()::contains);
+    }
+
+    /**
+     * A wait and a game have time limits, and a round of several slow consumers can take many minutes. So time may end before a
+     * circle shows. The goal needs two equal rounds that end in a timeout, and any three rounds contain those.
+     */
+    private long roundsSinceLastMove(GroupScene end) {
+        var moves = end.events().where(Event::isMove).size();
+        return scenes.subList(0, scenes.size() - 1).stream().filter(each -> each.running().equals(end.running()))
+            .filter(each -> each.events().where(Event::isMove).size() == moves).count();
     }
 }
