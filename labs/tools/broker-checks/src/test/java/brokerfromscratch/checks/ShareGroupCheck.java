@@ -118,8 +118,13 @@ class ShareGroupCheck {
         var slow = queue.worker(1);
         var held = take(slow);
 
-        assertThat(deliveries(take(queue.worker(1)))).containsExactly("a2");
+        var again = deliveries(take(queue.worker(1)));
         assertThat(finish(slow, held, ACCEPT)).singleElement().isInstanceOf(InvalidRecordStateException.class);
+        // Kafka's client sometimes fetches ahead. Then the slow worker has taken the second delivery, too, and let it expire.
+        if (again.equals(List.of("a3"))) {
+            again = deliveries(take(slow));
+        }
+        assertThat(again).containsExactly("a2");
     }
 
     @Test
