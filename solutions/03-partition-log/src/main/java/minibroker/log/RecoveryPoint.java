@@ -31,7 +31,7 @@ final class RecoveryPoint {
         /** Returns after making sure that no checkpoint on disk has higher offsets for this log than these two. */
         void beforeTruncation(long recoveryPoint, long logStartOffset) throws IOException;
 
-        /** The same for the recovery point alone. It fails on a full disk, because an append can wait for room. */
+        /** Lowers only the recovery point. On a full disk it throws and keeps the file, because an append can be retried. */
         void beforeAppend(long recoveryPoint) throws IOException;
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** It does not learn that it was replaced, so it still has the state from before. */
+/** A coordinator that is cut off from the other brokers doesn't learn that it was replaced, so it keeps its old state. */
 @Tag("long")
 @DisplayName("A coordinator that only clients can reach")
 class ReplacedCoordinatorCheck {
