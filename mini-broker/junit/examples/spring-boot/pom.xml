@@ -34,7 +34,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>21-SNAPSHOT</version>
+      <version>22-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
