@@ -53,6 +53,15 @@ public interface MetadataJournal {
         then.run();
     }
 
+    /**
+     * Runs {@code then} when all records have been delivered that were committed before this call, through any broker. This
+     * writes nothing. It waits for as long as the other nodes cannot be reached, so use it through a {@link ReadBarrier}, which
+     * has a timeout and makes one call at a time. A journal to which only this broker writes runs {@code then} immediately.
+     */
+    default void whenCurrent(Runnable then) {
+        then.run();
+    }
+
     /** Returns the epoch of the current controller. */
     int epoch();
 }

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The journal of a cluster with several brokers: a record is committed when it is on the disks of a majority.
  * {@link Proposer} brings changes into the log, {@link RaftNode} replicates it, and {@link CommittedMetadata} applies it.
+ * {@link ReadIndex} finds out whether this node has applied all of it.
  *
  * <p>Loop thread only. Kafka: {@code RaftClient.prepareAppend} and {@code QuorumController}.
  */
@@ -44,6 +45,7 @@ public final class QuorumJournal implements MetadataJournal {
     private final CommittedMetadata committed;
     private final QuorumHandler handler;
     private final Proposer proposer;
+    private final ReadIndex readIndex;
     private final String directoryId;
     private final List<Runnable> whenCaughtUp = new ArrayList<>();
     private Consumer<MetadataImage> replace;
@@ -70,6 +72,7 @@ public final class QuorumJournal implements MetadataJournal {
         this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, split, env, loop),
                 new QuorumStateFile(env.storage(), directory), log, committed, env, loop, this::progress);
         this.proposer = new Proposer(node, loop, env.random().nextLong() & Long.MAX_VALUE);
+        this.readIndex = new ReadIndex(node, config, loop, committed::appliedOffset);
         this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots, split);
         this.directoryId = logs.directoryId().toString();
     }
@@ -232,6 +235,11 @@ public final class QuorumJournal implements MetadataJournal {
         whenCaughtUp.add(then);
     }
 
+    @Override
+    public void whenCurrent(Runnable then) {
+        readIndex.whenCurrent(then);
+    }
+
     /** Called after each event of the quorum. */
     private void progress() {
         if (joinOffset == LeaderState.UNKNOWN) {
@@ -248,6 +256,7 @@ public final class QuorumJournal implements MetadataJournal {
         reportObstacle();
         reportPresences();
         proposer.progress(committed.appliedOffset());
+        readIndex.progress();
     }
 
     // ---- proposals ----

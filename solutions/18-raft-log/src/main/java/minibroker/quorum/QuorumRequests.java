@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -57,8 +58,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends requests to the other nodes of the quorum, in the form of Kafka's protocol. {@link QuorumHandler} answers them.
  *
- * <p>Votes, fetches and proposals use connections of their own, because a fetch waits at the leader until there is news, and a
- * vote must not wait for that.
+ * <p>Votes, fetches, proposals and the questions of {@link ReadIndex} use connections of their own, because a fetch waits at the
+ * leader until there is news, and a vote must not wait for anything.
  */
 final class QuorumRequests {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumRequests.class);
@@ -77,6 +78,7 @@ final class QuorumRequests {
     private final PeerClient votes;
     private final PeerClient fetches;
     private final PeerClient proposals;
+    private final PeerClient reads;
     private QuorumObserver observer = QuorumObserver.NONE;
 
     /** @param clusterId the id of the cluster; "" until it is known */
@@ -90,6 +92,7 @@ final class QuorumRequests {
         this.votes = client(env, loop, "votes");
         this.fetches = client(env, loop, "fetches");
         this.proposals = client(env, loop, "proposals");
+        this.reads = client(env, loop, "reads");
     }
 
     void observeWith(QuorumObserver newObserver) {
@@ -128,9 +131,7 @@ final class QuorumRequests {
 
     /** Asks for a vote. {@code whenAnswered} is not called if there is no response. */
     void vote(int voter, Vote.Request request, BiConsumer<Vote.Response, Memory> whenAnswered) {
-        var data = VoteRequest.singletonRequest(LocalJournal.PARTITION.topicPartition(), clusterIdOrNull(), request.epoch(),
-                request.candidateId(), request.logEnd().epoch(), request.logEnd().offset(), request.preVote()).setVoterId(voter);
-        this.<VoteResponse>send(votes, voter, new VoteRequest.Builder(data), (response, failure) -> {
+        this.<VoteResponse>send(votes, voter, voteRequest(voter, request), (response, failure) -> {
             if (failure == null && response.data().errorCode() == Errors.NONE.code()) {
                 VoteResponseData.PartitionData answer = response.data().topics().get(0).partitions().get(0);
                 whenAnswered.accept(new Vote.Response(answer.leaderEpoch(), answer.leaderId(), answer.voteGranted()),
@@ -139,6 +140,12 @@ final class QuorumRequests {
                 LOG.error("node {} does not let this one take part: {}", voter, Errors.forCode(response.data().errorCode()));
             }
         });
+    }
+
+    private VoteRequest.Builder voteRequest(int voter, Vote.Request request) {
+        return new VoteRequest.Builder(VoteRequest.singletonRequest(LocalJournal.PARTITION.topicPartition(), clusterIdOrNull(),
+                request.epoch(), request.candidateId(), request.logEnd().epoch(), request.logEnd().offset(), request.preVote())
+                .setVoterId(voter));
     }
 
     /** Older releases do not report their memory, so their epoch decides. */
@@ -205,6 +212,27 @@ final class QuorumRequests {
         this.<ProduceResponse>send(proposals, leader, ProduceRequest.builder(data), (response, failure) ->
                 whenDone.accept(failure != null ? Errors.NETWORK_EXCEPTION : Errors.forCode(
                         response.data().responses().iterator().next().partitionResponses().get(0).errorCode())));
+    }
+
+    /** Asks a leader for its high watermark and its epoch. The answer is empty if it is silent, or no longer leads. */
+    void askHighWatermark(int leader, Consumer<Optional<OffsetAndEpoch>> whenDone) {
+        var data = DescribeQuorumRequest.singletonRequest(LocalJournal.PARTITION.topicPartition());
+        this.<DescribeQuorumResponse>send(reads, leader, new DescribeQuorumRequest.Builder(data), (response, failure) ->
+                whenDone.accept(Optional.ofNullable(response).filter(each -> each.data().errorCode() == Errors.NONE.code())
+                        .map(each -> each.data().topics().get(0).partitions().get(0))
+                        .map(answer -> new OffsetAndEpoch(answer.highWatermark(), answer.leaderEpoch()))));
+    }
+
+    /**
+     * Asks a voter for its epoch, with a pre-vote for epoch 0, which changes nothing there. The answer is empty if it is silent,
+     * or may have forgotten a later epoch.
+     */
+    void askEpoch(int voter, Consumer<Optional<Integer>> whenDone) {
+        var request = voteRequest(voter, new Vote.Request(nodeId, 0, OffsetAndEpoch.NONE, true));
+        this.<VoteResponse>send(reads, voter, request, (response, failure) ->
+                whenDone.accept(Optional.ofNullable(response).filter(each -> each.data().errorCode() == Errors.NONE.code())
+                        .map(each -> each.data().topics().get(0).partitions().get(0))
+                        .filter(answer -> memory(answer) == Memory.INTACT).map(VoteResponseData.PartitionData::leaderEpoch)));
     }
 
     /** Forwards a client's question about the quorum. {@code whenDone} gets null if there is no response. */

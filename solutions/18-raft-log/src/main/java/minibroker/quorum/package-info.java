@@ -13,6 +13,7 @@
  * <p>{@link minibroker.quorum.LeaderState}, {@link minibroker.quorum.LogMatch} and {@link minibroker.quorum.FollowerRules} are
  * the rules of Raft. {@code RaftNode} connects them, and the election of layer 17, with disk, clock and network.
  * {@code VotingRights} keeps a node that has lost its disk out of all majorities until it has caught up.
+ * {@code ReadIndex} tells a node when it has all that is committed, without a write.
  * {@code QuorumRequests} and {@code QuorumHandler} translate to and from Kafka's protocol. Source: Ongaro and
  * Ousterhout, <i>In Search of an Understandable Consensus Algorithm</i>, sections 5.3, 5.4 and 7; KIP-595 and KIP-630, in which
  * the followers fetch, as with any other partition.
