@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Transport;
@@ -76,6 +77,13 @@ public final class ZooKeeperClient {
         var data = Packet.readData(response);
         var stat = response.slice();
         return new Node(data, stat.getInt(VERSION_IN_STAT), stat.getLong(OWNER_IN_STAT));
+    }
+
+    /** Reads the version that a node has now. Other reads can show an older one, because the server may lag behind. */
+    void latestVersion(String path, IntConsumer then) {
+        session.sync();
+        query(EXISTS, root + path, null, stat ->
+                then.accept(stat.hasRemaining() ? stat.slice().getInt(VERSION_IN_STAT) : Node.MISSING.version()));
     }
 
     /** Reads the sorted names of a node's children, and calls {@code watch} once when one is created or deleted after that. */

@@ -97,6 +97,18 @@ final class ZooKeeperJournal implements MetadataJournal {
         });
     }
 
+    /** Compares the versions first, because the image can have almost a megabyte. */
+    @Override
+    public void whenCurrent(Runnable then) {
+        zooKeeper.latestVersion(Nodes.METADATA, version -> {
+            if (version == stored.node().version()) {
+                then.run();
+            } else {
+                stored.refresh(then);
+            }
+        });
+    }
+
     private void whenRegistered(Runnable then) {
         if (member.isRegistered()) {
             then.run();

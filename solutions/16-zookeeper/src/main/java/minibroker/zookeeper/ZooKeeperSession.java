@@ -96,6 +96,18 @@ final class ZooKeeperSession implements FrameHandler {
         }
     }
 
+    /**
+     * Makes the server catch up with ZooKeeper's leader before it answers any later request. If the connection fails first, the
+     * next one begins with the same request.
+     */
+    void sync() {
+        send(syncRequest(), synced -> {}, () -> {});
+    }
+
+    private Packet syncRequest() {
+        return request(SYNC).text("/");
+    }
+
     /** Ends the session. Without a connection, it is left to expire. */
     void close(Runnable then) {
         isClosed = true;
@@ -165,7 +177,7 @@ final class ZooKeeperSession implements FrameHandler {
         LOG.info("connected to ZooKeeper at {}: session 0x{}, timeout {} ms", serverName(), Long.toHexString(id), grantedMs);
         timeoutMs = grantedMs;
         isConnected = true;
-        requests.addFirst(new Request(request(SYNC).text("/"), synced -> {}, () -> {}));    // this server may lag behind
+        requests.addFirst(new Request(syncRequest(), synced -> {}, () -> {}));      // this server may lag behind
         requests.forEach(request -> connection.send(request.packet().frame()));
         pingLater();
         onConnected.run();

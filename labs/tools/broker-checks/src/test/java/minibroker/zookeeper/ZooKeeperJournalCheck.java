@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests layer 16. It is here and not in its module, because it needs the testkit's ZooKeeper. */
-@Tag("long")
 @DisplayName("A proposal to ZooKeeper")
 class ZooKeeperJournalCheck {
     private final String place = TemporaryZooKeeper.newPlace();
@@ -53,6 +52,18 @@ class ZooKeeperJournalCheck {
     }
 
     @Test
+    @DisplayName("is in the image of another broker when that one is current, which takes no write")
+    void current() throws IOException {
+        var slow = new Writer(1);
+        assertThat(new Writer(2).create("alarms", 1)).isEqualTo(Errors.NONE);
+
+        assertThat(slow.currentImage().topics()).containsOnlyKeys("alarms");
+        assertThat(slow.currentImage().topics()).containsOnlyKeys("alarms");
+        assertThat(shell.read(Nodes.METADATA).version()).isOne();
+    }
+
+    @Test
+    @Tag("long")
     @DisplayName("that was decided on an old image is rejected, after the new image was delivered")
     void conflict() throws IOException {
         var slow = new Writer(1);
@@ -63,6 +74,7 @@ class ZooKeeperJournalCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("is committed once if its response is lost, or if the session expires before")
     void lost() throws IOException {
         var writer = new Writer(1);
@@ -75,6 +87,7 @@ class ZooKeeperJournalCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("of an old controller is rejected, although its image is current")
     void fenced() throws IOException {
         var old = new Writer(1);
@@ -87,6 +100,7 @@ class ZooKeeperJournalCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("restores readable nodes that somebody has deleted")
     void repair() throws IOException {
         var writer = new Writer(1);
@@ -97,6 +111,7 @@ class ZooKeeperJournalCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("is rejected if all metadata together would not fit into one transaction")
     void limit() throws IOException {
         var writer = new Writer(1);
@@ -129,6 +144,10 @@ class ZooKeeperJournalCheck {
             var replicas = List.of(1, 2, 3);
             IntStream.range(0, partitions).forEach(i -> records.add(new PartitionRecord(id, i, replicas, replicas, 1, 0, 0)));
             return client.resultOf(then -> journal.propose(epoch, records, then));
+        }
+
+        MetadataImage currentImage() {
+            return client.resultOf(then -> journal.whenCurrent(() -> then.accept(image)));
         }
 
         @Override
