@@ -15,6 +15,7 @@ import minibroker.log.LogSettings;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.ConfigListener;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.ReadBarrier;
 import minibroker.metrics.MeasuredHandler;
 import minibroker.metrics.Metrics;
 import minibroker.produce.Partitions;
@@ -24,6 +25,7 @@ import minibroker.replication.ReplicationSettings;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
+import minibroker.topics.AdminBarrierHandler;
 import minibroker.transaction.TransactionHistory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,10 +49,12 @@ public final class Broker {
     private final Coordination coordination;
     private final Membership membership;
     private final ClusterMetadata metadata;
+    private final ReadBarrier barrier;
     private final ReplicationLeader replication;
     private final Partitions partitions;
     private final ReplicaFetchers fetchers;
     private final Readiness readiness;
+    private boolean trustsOwnMetadata;
 
     /** Starts a broker whose only data directory is that of {@code env}. */
     public static Broker start(Environment env, EventLoop loop, BrokerConfig config, Consumer<Broker> whenReady)
@@ -125,6 +129,7 @@ public final class Broker {
         this.coordination = Coordination.open(context, listeners);
         this.membership = coordination.membership();
         this.metadata = membership.metadata();
+        this.barrier = new ReadBarrier(loop, this::whenCurrent);
 
         // partitions: this broker leads some of them, and copies others from their leaders
         this.replication = new ReplicationLeader(loop, env.clock(), settings.get(ReplicationSettings.REPLICA_LAG_TIME_MAX_MS));
@@ -161,8 +166,10 @@ public final class Broker {
     private void listenForClients() throws IOException {
         var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted()).table();
         logs.addRequests(requests);
-        coordination.addRequests(requests);
         context.security().addRequests(requests, metadata);
+        AdminBarrierHandler.wrapAll(requests, barrier);
+        coordination.addRequests(requests);
+        context.security().protect(requests, metadata);
         MeasuredHandler.wrapAll(requests, context.metrics(), context.env(), metadata::image, states.traffic());
         listeners.openForClients(requests);
     }
@@ -194,6 +201,14 @@ public final class Broker {
     /** Returns true if this broker acts as the controller. After a pause, another one may already have replaced it. */
     public boolean isController() {
         return coordination.isController();
+    }
+
+    /**
+     * Lets admin requests pass without asking the other nodes first, which is unsafe with more than one such request. This is for
+     * the playground: one more message would change all random delays, and so the games behind links that people have saved.
+     */
+    public void trustOwnMetadata() {
+        trustsOwnMetadata = true;
     }
 
     /** Tells {@code listener} twice a second why this broker is not ready, or empty if it is. Call this after the start. */
@@ -250,6 +265,14 @@ public final class Broker {
     }
 
     // ---- for the layers ----
+
+    private void whenCurrent(Runnable then) {
+        if (trustsOwnMetadata) {
+            then.run();
+        } else {
+            membership.journal().whenCurrent(then);
+        }
+    }
 
     private LogSettings logSettings(String topic) {
         return LogSettings.from(context.config().configuration().topic(metadata.image(), topic));

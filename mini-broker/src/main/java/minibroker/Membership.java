@@ -43,6 +43,7 @@ final class Membership {
 
     private final BrokerContext context;
     private final Listeners listeners;
+    private final MetadataJournal journal;
     private final ClusterMetadata metadata;
     private final BrokerLifecycle lifecycle;
     private final EligibleLeaders eligible;
@@ -50,11 +51,16 @@ final class Membership {
     Membership(BrokerContext context, Listeners listeners, MetadataJournal journal) {
         this.context = context;
         this.listeners = listeners;
+        this.journal = journal;
         this.metadata = new ClusterMetadata(context.config().nodeId(), journal);
         this.lifecycle = new BrokerLifecycle(context.loop(), metadata, this::mayLoseRecords);
         this.eligible = new EligibleLeaders(metadata.nodeId(),
                 (image, topic) -> context.config().configuration().topic(image, topic).get(TopicSettings.MIN_INSYNC_REPLICAS));
         metadata.amendWith(eligible::withCandidates);
+    }
+
+    MetadataJournal journal() {
+        return journal;
     }
 
     ClusterMetadata metadata() {

@@ -139,16 +139,25 @@ final class Security {
         return LoginHandler.addTo(table);
     }
 
-    /** Completes the table for clients. The metadata must be up to date, because users and ACLs apply from now on. */
+    /** Adds the requests that manage users, quotas and ACLs. */
     void addRequests(RequestTable table, ClusterMetadata metadata) {
+        new ScramUsersHandler(loop, metadata, config.zooKeeper().isPresent()).addTo(table);
+        new QuotasHandler(loop, metadata).addTo(table);
+        if (permissions == null) {
+            AclsHandler.addRefusalsTo(table);
+        } else {
+            new AclsHandler(loop, metadata).addTo(table);
+        }
+    }
+
+    /** Completes the table for clients. The metadata must be up to date, because users and ACLs apply from now on. */
+    void protect(RequestTable table, ClusterMetadata metadata) {
         image = metadata::image;
         if (ScramUsers.in(metadata.image()).byMechanism().isEmpty()) {
             config.security().listeners().stream().filter(ListenerSecurity::needsScramUsers).forEach(listener -> LOG.warn(
                     "nobody can log in at the listener {}, because SCRAM has no users; add one with kafka-configs on another "
                     + "listener, or with kafka-storage format --add-scram", listener));
         }
-        new ScramUsersHandler(loop, metadata, config.zooKeeper().isPresent()).addTo(table);
-        new QuotasHandler(loop, metadata).addTo(table);
         var burstMs = 1000L * config.settings().get(SecuritySettings.QUOTA_WINDOW_SECONDS)
                 * Math.max(1, config.settings().get(SecuritySettings.QUOTA_WINDOWS) - 1);
         table.wrap(ApiKeys.PRODUCE, produce -> new ThrottleHandler(loop, env.clock(), image, burstMs, produce))
@@ -157,11 +166,8 @@ final class Security {
                     table.wrap(ApiKeys.SHARE_FETCH, next -> throttle.alsoFor(ShareFetchHandler.QUOTA, next));
                     return throttle;
                 });
-        if (permissions == null) {
-            AclsHandler.addRefusalsTo(table);
-        } else {
+        if (permissions != null) {
             permissions.begin(image);
-            new AclsHandler(loop, metadata).addTo(table);
             wrapAll(table, DenialHandler::new);
         }
         LoginHandler.addTo(table);

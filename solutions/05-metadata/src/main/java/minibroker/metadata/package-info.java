@@ -11,6 +11,8 @@
  *                                                 ConfigListener:    a setting has changed
  * </pre>
  *
+ * <p>A broker's image can be a moment behind. So an admin request first waits at the {@link minibroker.metadata.ReadBarrier}.
+ *
  * <p>A later layer adds its own kinds of {@link minibroker.metadata.MetadataRecord} without a change here, for example
  * {@code ProducerIdsRecord} in layer 20. Labs 15 to 18 replace the journal by a controller and a quorum.
  */

@@ -66,6 +66,7 @@ final class Machine {
         node.boot(booted -> {
             try {
                 broker = Broker.start(node.env(), node.loop(), config, started -> isReady = true);
+                broker.trustOwnMetadata();                 // the only admin request creates the topic, before the game begins
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
