@@ -30,8 +30,12 @@ final class MoveRequests {
      * @param side "leader" or "follower"
      */
     static ApiMessage throttle(String side, String replicas, int bytesPerSecond) {
+        return throttle(SimulatedCluster.PARTITION.topic(), side, replicas, bytesPerSecond);
+    }
+
+    static ApiMessage throttle(String topicName, String side, String replicas, int bytesPerSecond) {
         var brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
-        var topic = new ConfigResource(ConfigResource.Type.TOPIC, SimulatedCluster.PARTITION.topic());
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, topicName);
         return new IncrementalAlterConfigsRequest.Builder(Map.of(
                 brokers, set(side + ".replication.throttled.rate", Integer.toString(bytesPerSecond)),
                 topic, set(side + ".replication.throttled.replicas", replicas)), false).build().data();
