@@ -81,16 +81,13 @@ final class Checkpoints {
         lower(logStarts, partition, logStartOffset, () -> logStarts(logs));
     }
 
-    /** Collects all offsets only if the file must change. This is rare, but a new topic may call it for a thousand partitions. */
     private static void lower(OffsetCheckpoint checkpoint, TopicPartition partition, long offset,
             Supplier<Map<TopicPartition, Long>> offsets) throws IOException {
-        if (checkpoint.onDisk(partition) > offset) {
+        checkpoint.lower(partition, offset, () -> {
             var now = offsets.get();
             now.put(partition, offset);
-            checkpoint.writeNow(now);
-        } else {
-            checkpoint.forceLowered();
-        }
+            return now;
+        });
     }
 
     void writeRecoveryPointsLater(Collection<PartitionLog> logs, BackgroundTasks background) {

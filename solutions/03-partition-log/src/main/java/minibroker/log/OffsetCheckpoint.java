@@ -3,6 +3,7 @@ package minibroker.log;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -19,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Usually the worker writes the new text to a temporary file, and then the event loop renames that file. It does not do so
- * if {@link #writeNow} has written a newer text in the meantime. That method is used to lower an offset, so an older text with
- * the higher offset must not replace it.
+ * if the text is outdated by then: because {@link #writeNow} has written a newer one, or because it has an offset that is higher
+ * than {@link #lower} has allowed in the meantime.
  *
  * <p>Kafka: {@code OffsetCheckpointFile}.
  */
@@ -32,9 +33,9 @@ public final class OffsetCheckpoint {
     private final AtomicFile file;
     private final String workersTemporary;
     private Map<TopicPartition, Long> onDisk = new LinkedHashMap<>();
-    private int writesNow;
+    private Map<TopicPartition, Long> workersOffsets;            // of its last text; null if that is outdated
     private boolean workerIsWriting;
-    private boolean higherOffsetMayReturn;   // the worker's text has lowered one, and a power loss can undo its renaming
+    private boolean higherOffsetMayReturn;   // the last text has lowered one, and a power loss can undo its renaming
 
     public OffsetCheckpoint(Storage storage, String name) {
         this.storage = storage;
@@ -61,25 +62,35 @@ public final class OffsetCheckpoint {
 
     /** Replaces the file and waits for the disk. */
     public void writeNow(Map<TopicPartition, Long> offsets) throws IOException {
-        writesNow++;
-        file.replace(format(offsets));
-        onDisk = offsets;
-        higherOffsetMayReturn = false;
+        workersOffsets = null;
+        file.write(file.name() + AtomicFile.TEMPORARY, true, format(offsets));
+        rename(file.name() + AtomicFile.TEMPORARY, offsets);
+        forceName();
     }
 
-    /** Makes sure that a start after a power loss finds no higher offsets than {@link #onDisk} returns. */
-    void forceLowered() throws IOException {
-        if (higherOffsetMayReturn) {
-            file.forceName();
-            higherOffsetMayReturn = false;
+    /**
+     * Makes sure that no start finds a higher offset for this partition, whenever the broker crashes.
+     *
+     * @param offsets returns the new content. It is called only if the file must change, which is rare, because a new topic may
+     *     call this method for a thousand partitions
+     */
+    void lower(TopicPartition partition, long offset, Supplier<Map<TopicPartition, Long>> offsets) throws IOException {
+        if (workersOffsets != null && workersOffsets.getOrDefault(partition, 0L) > offset) {
+            workersOffsets = null;
+        }
+        if (onDisk(partition) > offset) {
+            writeNow(offsets.get());
+        } else if (higherOffsetMayReturn) {
+            forceName();
         }
     }
 
     /** Deletes the file, which lowers all offsets to 0. */
     void delete() throws IOException {
-        writesNow++;
-        file.delete();
-        onDisk = new LinkedHashMap<>();
+        workersOffsets = null;
+        storage.delete(file.name());
+        replacedBy(Map.of());
+        forceName();
     }
 
     /** Replaces the file with the help of the worker, unless nothing has changed or another write is in progress. */
@@ -88,32 +99,44 @@ public final class OffsetCheckpoint {
             return;
         }
         workerIsWriting = true;
-        var writesNowBefore = writesNow;
+        workersOffsets = offsets;
         background.onWorker(
                 () -> {
                     file.write(workersTemporary, true, format(offsets));
                     return null;
                 },
-                () -> written(offsets, writesNowBefore),
+                this::written,
                 failure -> {
                     workerIsWriting = false;
                     LOG.warn("Could not write the checkpoint {} in {}: {}", file.name(), storage.location(), failure.toString());
                 });
     }
 
-    private void written(Map<TopicPartition, Long> offsets, int writesNowBefore) {
+    private void written() {
         workerIsWriting = false;
-        if (writesNow != writesNowBefore) {
-            return;
-        }
         try {
-            storage.rename(workersTemporary, file.name());
-            higherOffsetMayReturn |= onDisk.keySet().stream()
-                    .anyMatch(partition -> offsets.getOrDefault(partition, 0L) < onDisk(partition));
-            onDisk = offsets;
+            if (workersOffsets != null) {
+                rename(workersTemporary, workersOffsets);
+            }
         } catch (IOException e) {
             LOG.warn("Could not rename the checkpoint {} in {}: {}", file.name(), storage.location(), e.toString());
         }
+    }
+
+    private void rename(String temporary, Map<TopicPartition, Long> offsets) throws IOException {
+        storage.rename(temporary, file.name());
+        replacedBy(offsets);
+    }
+
+    private void replacedBy(Map<TopicPartition, Long> offsets) {
+        higherOffsetMayReturn |= onDisk.keySet().stream()
+                .anyMatch(partition -> offsets.getOrDefault(partition, 0L) < onDisk(partition));
+        onDisk = offsets;
+    }
+
+    private void forceName() throws IOException {
+        file.forceName();
+        higherOffsetMayReturn = false;
     }
 
     static String format(Map<TopicPartition, Long> offsets) {

@@ -1,11 +1,15 @@
 package minibroker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import minibroker.runtime.Storage;
+import minibroker.simulator.SimDisk;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -45,6 +49,23 @@ class OffsetCheckpointTest {
         });
         world.pass(1_000);
         assertThat(world.call(() -> offsetOnDisk(world))).isEqualTo(5);
+    }
+
+    @Test
+    @DisplayName("knows the new text if only the force of its name has failed, so that its offsets can be lowered")
+    void failedForceOfTheName() {
+        var disk = new SimDisk(1);
+        var failing = (Storage) Proxy.newProxyInstance(Storage.class.getClassLoader(), new Class<?>[] {Storage.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("forceDirectory")) {
+                        throw new IOException("Too many open files");
+                    }
+                    return method.invoke(disk, arguments);
+                });
+        var checkpoint = new OffsetCheckpoint(failing, "offsets");
+
+        assertThatIOException().isThrownBy(() -> checkpoint.writeNow(Map.of(READINGS, 100L)));
+        assertThat(checkpoint.onDisk(READINGS)).isEqualTo(100);
     }
 
     private static long offsetOnDisk(LogWorld world) throws IOException {
