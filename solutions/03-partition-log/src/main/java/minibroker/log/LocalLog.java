@@ -263,7 +263,7 @@ final class LocalLog {
     /** Removes all segments. The log is then empty and continues at {@code offset}. */
     void truncateFullyAndStartAt(long offset) throws IOException {
         oldSegments.stop();
-        recoveryPoint.beforeTruncation(Math.min(offset, startOffset()), offset);
+        recoveryPoint.beforeStartOver(offset);
         var gone = new ArrayList<LogFiles.RemovedFiles>();
         for (int i = segments.size() - 1; i > 0; i--) {
             gone.add(files.remove(segments.get(i)));

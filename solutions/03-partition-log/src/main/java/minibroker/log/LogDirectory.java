@@ -72,7 +72,7 @@ public final class LogDirectory implements Logs {
         this.settings = settings;
         this.derivedStates = derivedStates;
         this.lock = lock;
-        this.checkpoints = new Checkpoints(env.storage());
+        this.checkpoints = new Checkpoints(env.storage(), logs.values());
         this.folders = new PartitionDirectories(background, checkpoints);
         this.periodicTasks = new PeriodicTasks(background, checkpoints, logs);
     }
@@ -238,7 +238,7 @@ public final class LogDirectory implements Logs {
         var files = new LogFiles(storage(), directory.name(), DerivedStates.fileSuffixesOf(states),
                 new Salvage(isOnlyCopy.test(partition), env.clock().wallMs(), forcedEnd, states));
         var log = PartitionLog.open(partition, files, background, states, logSettings, saved, intact ? saved.highWatermark() : 0,
-                checkpoints.guard(name, logs.values()));
+                checkpoints.guard(name, intact));
         if (existed && log.offsets().logEndOffset() < forcedEnd) {
             shortened.put(partition, forcedEnd);
         }
@@ -253,9 +253,9 @@ public final class LogDirectory implements Logs {
     private SavedOffsets prepare(TopicIdPartition partition, boolean intact) throws IOException {
         var wasForced = wasStoppedCleanly
                 || isOnlyCopy.test(partition) && checkpoints.saved(partition.topicPartition()).recoveryPoint() > 0;
-        var isNew = folders.claim(partition, !wasForced && !intact, logs.values());
+        folders.claim(partition, !wasForced && !intact);
         var saved = checkpoints.saved(partition.topicPartition());
-        return wasStoppedCleanly && !isNew
+        return wasStoppedCleanly && checkpoints.isUnopened(partition.topicPartition())
                 ? new SavedOffsets(Long.MAX_VALUE, saved.logStartOffset(), saved.highWatermark())
                 : saved;
     }
@@ -352,7 +352,7 @@ public final class LogDirectory implements Logs {
             for (var log : logs.values()) {
                 log.close();
             }
-            checkpoints.writeAllNow(logs.values());
+            checkpoints.writeAllNow();
             if (checkpoints.unopened().isEmpty() && shortened.isEmpty()) {
                 CleanShutdown.write(storage(), brokerEpoch);
             }

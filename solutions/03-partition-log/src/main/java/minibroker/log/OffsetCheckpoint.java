@@ -85,6 +85,21 @@ public final class OffsetCheckpoint {
         }
     }
 
+    /**
+     * Lowers the offsets to these on a full disk. It deletes the file first, and raises no offset, so the new text fits into the
+     * room of the old one. If the disk still rejects it, all offsets stay 0.
+     */
+    void lowerWithoutRoom(Map<TopicPartition, Long> limits) throws IOException {
+        var lowered = new LinkedHashMap<>(onDisk);
+        lowered.replaceAll((partition, offset) -> Math.min(offset, limits.getOrDefault(partition, 0L)));
+        delete();
+        try {
+            writeNow(lowered);
+        } catch (IOException e) {
+            LOG.warn("Could not write the checkpoint {} in {}: {}", file.name(), storage.location(), e.toString());
+        }
+    }
+
     /** Deletes the file, which lowers all offsets to 0. */
     void delete() throws IOException {
         workersOffsets = null;

@@ -49,11 +49,12 @@ final class PartitionDirectories {
     }
 
     /**
-     * Makes sure that the partition has a directory with the id of its topic, and returns true if that directory is new.
+     * Makes sure that the partition has a directory with the id of its topic. It keeps its checkpointed offsets only if
+     * that directory was found at the start, and has not been opened since.
      *
      * @param needsId whether a directory without an id counts as that of another topic
      */
-    boolean claim(TopicIdPartition partition, boolean needsId, Collection<PartitionLog> openLogs) throws IOException {
+    void claim(TopicIdPartition partition, boolean needsId) throws IOException {
         var directory = PartitionDirectory.of(storage, partition.topicPartition());
         var topicId = directory.exists() ? directory.topicId() : Optional.<Uuid>empty();
         var isOurs = topicId.equals(Optional.of(partition.topicId()));
@@ -65,19 +66,34 @@ final class PartitionDirectories {
         if (isOurs && isInDoubt) {
             directory.forceId();                     // recovery is about to force the records
         } else if (!isOurs && (topicId.isPresent() || isInDoubt)) {
-            checkpoints.forget(partition.topicPartition());
+            if (topicId.isPresent()) {
+                outdateNamesakes(partition);
+            }
             LOG.warn("{} belongs to topic id {}, not {}; renamed it to {}", directory.name(),
                     topicId.map(Uuid::toString).orElse("(lost)"), partition.topicId(),
                     directory.moveAside(PartitionDirectory.STRAY, random).name());
         }
         var isNew = !directory.exists();
-        if (isNew) {
-            checkpoints.lower(partition.topicPartition(), 0, 0, openLogs);     // they may belong to an earlier topic
+        if (isNew || !checkpoints.isUnopened(partition.topicPartition())) {
+            checkpoints.reset(partition);
         }
         if (isNew || topicId.isEmpty()) {
             directory.create(partition.topicId());
         }
-        return isNew;
+    }
+
+    /** Drops the offsets of all partitions of an earlier topic with this name, so that one write removes them from the disk. */
+    private void outdateNamesakes(TopicIdPartition partition) throws IOException {
+        if (checkpoints.saved(partition.topicPartition()).equals(SavedOffsets.NOTHING)) {
+            return;                                  // this one needs no write, for example because another one came first
+        }
+        for (var other : checkpoints.unopened()) {
+            var id = other.topic().equals(partition.topic()) ? PartitionDirectory.of(storage, other).topicId()
+                    : Optional.<Uuid>empty();
+            if (id.isPresent() && !id.get().equals(partition.topicId())) {
+                checkpoints.outdate(other);
+            }
+        }
     }
 
     /** Frees the name of a directory immediately, and deletes its files after {@code delayMs}. */

@@ -40,9 +40,9 @@ final class PeriodicTasks {
         every("retention", Math.min(FIRST_RETENTION_CHECK_MS, settings.retentionCheckIntervalMs()),
                 settings.retentionCheckIntervalMs(), this::applyRetention);
         every("recovery points", settings.checkpointIntervalMs(), settings.checkpointIntervalMs(),
-                () -> checkpoints.writeRecoveryPointsLater(logs.values(), background));
+                () -> checkpoints.writeRecoveryPointsLater(background));
         every("log starts", settings.logStartCheckpointIntervalMs(), settings.logStartCheckpointIntervalMs(),
-                () -> checkpoints.writeLogStartsLater(logs.values(), background));
+                () -> checkpoints.writeLogStartsLater(background));
     }
 
     private void every(String task, long firstMs, long intervalMs, Runnable work) {

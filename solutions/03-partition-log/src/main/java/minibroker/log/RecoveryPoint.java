@@ -28,11 +28,17 @@ final class RecoveryPoint {
 
     /** Lowers the checkpoints on disk before other records take the offsets that they cover. */
     interface Guard {
-        /** Returns after making sure that no checkpoint on disk has higher offsets for this log than these two. */
-        void beforeTruncation(long recoveryPoint, long logStartOffset) throws IOException;
+        /** Lowers the recovery point to the first offset, and the log start and the high watermark to the second. */
+        void beforeTruncation(long recoveryPoint, long newEnd) throws IOException;
 
-        /** Lowers only the recovery point. On a full disk it throws and keeps the file, because an append can be retried. */
-        void beforeAppend(long recoveryPoint) throws IOException;
+        /** Makes sure that a start does not take the missing records for damage if the broker crashes while they are removed. */
+        void beforeStartOver() throws IOException;
+
+        /**
+         * Lowers the offsets that were checkpointed after {@code end}. If the recovery point is one of them and the disk is full,
+         * it throws and keeps the file, because an append can be retried.
+         */
+        void beforeFirstAppend(long recoveryPoint, long end) throws IOException;
     }
 
     private final LogFiles files;
@@ -43,7 +49,7 @@ final class RecoveryPoint {
     private long requestedUpTo;              // the worker has the jobs that move the offset this far
     private int truncations;                 // a force that began before a truncation does not cover what is written after it
     private boolean directoryForced;         // segments force their own names, but not that of their directory
-    private boolean isCheckpointAfterEnd;
+    private boolean isFirstAppend = true;
     private EventLoop.Timer flushTimer;
     private Exception failure;
 
@@ -54,7 +60,6 @@ final class RecoveryPoint {
         this.background = background;
         this.guard = guard;
         this.offset = segments.active().baseOffset();
-        this.isCheckpointAfterEnd = files.salvage().forcedEnd() > segments.active().nextOffset();
     }
 
     long offset() {
@@ -158,9 +163,9 @@ final class RecoveryPoint {
      * checkpoint to notice the loss if this run ends before it has told the cluster.
      */
     void beforeAppend() throws IOException {
-        if (isCheckpointAfterEnd) {
-            guard.beforeAppend(offset);
-            isCheckpointAfterEnd = false;
+        if (isFirstAppend) {
+            guard.beforeFirstAppend(offset, segments.active().nextOffset());
+            isFirstAppend = false;
         }
     }
 
@@ -193,6 +198,12 @@ final class RecoveryPoint {
         offset = Math.min(offset, intactTo);
         requestedUpTo = 0;
         truncations++;
+    }
+
+    /** Must be called instead before all segments are removed. */
+    void beforeStartOver(long newStart) throws IOException {
+        beforeTruncation(Math.min(newStart, segments.first().baseOffset()), newStart);
+        guard.beforeStartOver();
     }
 
     /** Must be called when the log was emptied. Before its new start, there is nothing that a power loss could remove. */
