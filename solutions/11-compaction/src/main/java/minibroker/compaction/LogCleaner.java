@@ -81,6 +81,7 @@ public final class LogCleaner {
 
     /** Ends all compaction. Call before the logs are closed. */
     public void stop() throws IOException {
+        cleanable.values().removeIf(known -> !isOpen(known.log()));          // another log may have its name by now
         stopped = true;
         var offsets = new LinkedHashMap<TopicPartition, Long>();
         cleanable.values().forEach(log -> offsets.put(log.log().partition().topicPartition(), log.firstDirtyOffset()));

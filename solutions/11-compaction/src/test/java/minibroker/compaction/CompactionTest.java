@@ -97,6 +97,24 @@ class CompactionTest {
     }
 
     @Test
+    @DisplayName("begins anew in a replica that has moved away and back just before a clean stop")
+    void movedAwayAndBack() {
+        world.start();
+        update(100);
+        world.pass(1_000);
+        world.call(() -> {
+            world.directory.delete(world.log.partition());
+            world.log = world.directory.create(world.log.partition(), world.settings());
+            world.log.append(BatchBuilder.startingAt(0).append(0, bytes("key"), bytes("")).build(), AppendOrigin.CLIENT, 3, 0);
+            world.cleaner.stop();
+            world.directory.close();
+            return null;
+        });
+        world.node.kill();
+        assertThat(world.start().cleaner.compactedUpTo(world.log.partition())).isZero();
+    }
+
+    @Test
     @DisplayName("succeeds while somebody reads the old segments, and another one soon after that")
     void whileRead() {
         world.start();
