@@ -7,20 +7,28 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A lock for the output folder of a lab, because {@code lab watch} and {@code lab check} may run at the same time. The operating
- * system releases it when its owner ends.
+ * A lock for a folder that two commands may use at the same time: a lab's output folder or a grade book. The operating system
+ * releases it when its owner ends, so a lock file that was left behind or copied locks nothing.
  */
-final class WorkLock implements AutoCloseable {
+public final class WorkLock implements AutoCloseable {
     static final String FILE = "lock";
 
     private static final long POLL_MS = 20;
     private static final long SILENT_MS = 3_000;
+    private static final WorkLock NONE = new WorkLock(null, null);
+    /** This process must not open these files again: on Linux and macOS, closing any channel of a file releases its lock. */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
-    private final FileChannel channel;              // null if this folder cannot be locked
+    private final Path file;
+    private final FileChannel channel;
 
-    private WorkLock(FileChannel channel) {
+    private WorkLock(Path file, FileChannel channel) {
+        this.file = file;
         this.channel = channel;
     }
 
@@ -28,23 +36,13 @@ final class WorkLock implements AutoCloseable {
         return on(work, new JobListener() {});
     }
 
-    /**
-     * Waits for the lock, or until the job is cancelled. If the folder cannot be written to, there is no lock, and the checks
-     * will report the problem.
-     */
+    /** Waits for the lock, or until the job is cancelled. */
     static WorkLock on(Path work, JobListener listener) {
-        try {
-            Files.createDirectories(work);
-            var channel = FileChannel.open(work.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            waitFor(channel, listener);
-            return new WorkLock(channel);
-        } catch (IOException e) {
-            return new WorkLock(null);
-        }
-    }
-
-    private static void waitFor(FileChannel channel, JobListener listener) throws IOException {
-        for (var waitedMs = 0L; !listener.isCancelled() && !isLocked(channel); waitedMs += POLL_MS) {
+        for (var waitedMs = 0L; ; waitedMs += POLL_MS) {
+            var lock = tryOn(work, FILE);
+            if (lock.isPresent() || listener.isCancelled()) {
+                return lock.orElse(NONE);
+            }
             if (waitedMs == SILENT_MS) {
                 listener.waitsForOtherCommand();
             }
@@ -57,22 +55,54 @@ final class WorkLock implements AutoCloseable {
         }
     }
 
-    private static boolean isLocked(FileChannel channel) throws IOException {
+    /**
+     * Returns the lock, or empty if somebody else has it. Creates the folder if it's missing. If the folder can't be written to
+     * or its disk has no locks, the result locks nothing, so the caller can continue and report its own problems.
+     */
+    public static Optional<WorkLock> tryOn(Path folder, String fileName) {
         try {
-            return channel.tryLock() != null;
+            var existing = Files.isDirectory(folder) ? folder : Files.createDirectories(folder);      // some JDKs reject a link
+            var file = existing.toRealPath().resolve(fileName);
+            return HELD.add(file) ? tryOn(file) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(NONE);
+        }
+    }
+
+    private static Optional<WorkLock> tryOn(Path file) throws IOException {
+        FileChannel channel = null;
+        var isLocked = false;
+        try {
+            channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            isLocked = channel.tryLock() != null;
+            return isLocked ? Optional.of(new WorkLock(file, channel)) : Optional.empty();
         } catch (OverlappingFileLockException e) {
-            return false;                           // another engine of this process
+            return Optional.empty();                     // this process has it under another real path, such as a hard link
+        } finally {
+            if (!isLocked) {
+                release(file, channel);
+            }
+        }
+    }
+
+    private static void release(Path file, FileChannel channelOrNull) throws IOException {
+        try {
+            if (channelOrNull != null) {
+                channelOrNull.close();
+            }
+        } finally {
+            HELD.remove(file);
         }
     }
 
     @Override
     public void close() {
         try {
-            if (channel != null) {
-                channel.close();
+            if (this != NONE && channel.isOpen()) {
+                release(file, channel);
             }
         } catch (IOException e) {
-            throw new LabException("the lock of the checks cannot be released: " + e, e);
+            throw new LabException("the lock %s cannot be released: %s".formatted(file, e), e);
         }
     }
 }

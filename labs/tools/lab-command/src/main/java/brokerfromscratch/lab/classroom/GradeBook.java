@@ -2,6 +2,7 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.RecordFile;
+import brokerfromscratch.lab.check.WorkLock;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
  */
 final class GradeBook {
     static final String FOLDER = "book";
+    /** It's beside that folder. Its name is hidden, so it's never taken for a submission, or opened as a part of one. */
+    static final String LOCK = ".grade.lock";
 
     private static final int SCHEMA = 1;
     private static final String ROSTER = "roster.json";
@@ -45,6 +48,15 @@ final class GradeBook {
      */
     record Page(int schema, List<Grade> grades, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean countsTasks,
         @JsonInclude(JsonInclude.Include.NON_NULL) String countsAfter) {}
+
+    /**
+     * Reserves everything in {@code out} for one run, until the result is closed. A run reads the book only once, so it would
+     * overwrite what another one saves after that.
+     */
+    static WorkLock lock(Path out) {
+        return WorkLock.tryOn(out, LOCK).orElseThrow(() -> new LabException(("another run of grade is using the grade book in "
+            + "%s.%nRepeat this command when that run has finished.").formatted(out)));
+    }
 
     /**
      * Reads the book in {@code out}, if there is one.

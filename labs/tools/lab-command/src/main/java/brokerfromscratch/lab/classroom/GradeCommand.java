@@ -72,6 +72,9 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(names = "--again", description = "Discard the saved results and run everything again.")
     private boolean again;
 
+    /** What the arguments name. It's checked first, so that a mistake in them creates no folder for a grade book. */
+    private record Input(Course course, CourseLab only, ExtraChecks extra, Roster people, Inbox inbox, List<Path> sent) {}
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
@@ -90,26 +93,33 @@ public final class GradeCommand implements Callable<Integer> {
         var inbox = Inbox.of(folder, repository);
         out = out == null ? inbox.folder().resolve(OUT) : out;
         var sent = inbox.sent(ours(repository));
-        var book = new GradeBook(out, name -> stretchSteps(course, name));
+        try (var alone = GradeBook.lock(out)) {
+            return grade(new Input(course, only, extra, people, inbox, sent), repository, terminal, engines);
+        }
+    }
+
+    private int grade(Input input, Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
+            throws IOException, InterruptedException {
+        var book = new GradeBook(out, name -> stretchSteps(input.course, name));
         var work = workFolder(repository);
         var runner = new SubmissionRunner(engines, work, savedOutcomes());
         keepOlderTable(terminal);
         try (var files = new OutputFiles(out, terminal)) {
-            if (people != null) {
-                book.use(people);
-                terminal.say("People in the roster: %d", people.people().size());
-                people.remarks().forEach(remark -> terminal.say("  %s", remark));
+            if (input.people != null) {
+                book.use(input.people);
+                terminal.say("People in the roster: %d", input.people.people().size());
+                input.people.remarks().forEach(remark -> terminal.say("  %s", remark));
             }
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 runner.stop();
                 files.close();
             }));
             terminal.say("%s%nYou can stop with Ctrl-C. Run the same command again to continue.%n", WARNING.formatted());
-            var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
-            var scorers = scorers(submissions, extra, runner, terminal);
+            var submissions = input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked"));
+            var scorers = scorers(submissions, input.extra, runner, terminal);
             var before = book.asStored();
             scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
-            var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, files))
+            var grades = new Grading(submissions, input.inbox.folder().toString(), terminal, run -> save(book, run, files))
                 .run(scorers, jobs);
             var term = save(book, grades, files);
             writeFeedback(term, files, repository);
