@@ -12,8 +12,12 @@ interface RulesMessage extends RunnerMessage {
     /** The quick tests that exist, in order. */
     record Found(List<QuickTest> tests) implements RulesMessage {}
 
-    /** Output of a quick test. It is sent immediately, because the learner's code may halt the process next. */
-    record Printed(byte[] bytes, boolean isLogLine) implements RulesMessage {}
+    /**
+     * Output of a quick test. It is sent immediately, because the learner's code may halt the process next.
+     *
+     * @param isCut true if there is more of it, which isn't sent
+     */
+    record Printed(byte[] bytes, boolean isLogLine, boolean isCut) implements RulesMessage {}
 
     /** @param reusable false if another process must run the remaining tests */
     record Tested(QuickTest.Result result, boolean reusable) implements RulesMessage {}

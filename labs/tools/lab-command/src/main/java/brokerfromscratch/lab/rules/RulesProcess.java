@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 
 /** Compiles and runs quick tests in a {@link Runner}, and starts another one whenever a test has ended it. Not thread-safe. */
 final class RulesProcess implements AutoCloseable {
+    static final String LEFT_OUT = "... Your code printed or logged more than is shown here.";
+
     /** Only for a process that no longer responds: {@link RulesWatchdog} ends a slow test much earlier. */
     private static final long PATIENCE_MS = 120_000;
     private static final int PRINTED_LINES = 10;
@@ -96,10 +98,16 @@ final class RulesProcess implements AutoCloseable {
             close();
         }
         var result = tested.result();
-        var text = textOf(printed);
-        var shown = text.lines().limit(PRINTED_LINES + printed.stream().filter(RulesMessage.Printed::isLogLine).count());
-        var story = Stream.concat(result.story().stream(), shown.map(line -> "printed: " + line));
-        return new Result(result.ending(), story.map(RulesProcess::clipped).toList(), result.causes() + text);
+        var story = Stream.concat(result.story().stream(), shown(printed).stream());
+        return new Result(result.ending(), story.map(RulesProcess::clipped).toList(), result.causes() + textOf(printed));
+    }
+
+    /** Returns the first lines of a test's output, and a note if there were more. */
+    static List<String> shown(List<RulesMessage.Printed> printed) {
+        var lines = textOf(printed).lines().map(line -> "printed: " + line).toList();
+        var room = PRINTED_LINES + printed.stream().filter(RulesMessage.Printed::isLogLine).count();
+        var fits = lines.size() <= room && printed.stream().noneMatch(RulesMessage.Printed::isCut);
+        return fits ? lines : Stream.concat(lines.stream().limit(room), Stream.of(LEFT_OUT)).toList();
     }
 
     private static String textOf(List<RulesMessage.Printed> printed) {

@@ -94,9 +94,15 @@ final class RulesWatchdog {
     /** Sends the first lines that a test logs. Any thread may call it. */
     void log(String line) {
         var test = running.get();
-        if (test != null && test.loggedLines.incrementAndGet() <= SENT_LOG_LINES) {
+        if (test == null) {
+            return;
+        }
+        var number = test.loggedLines.incrementAndGet();
+        if (number <= SENT_LOG_LINES) {
             var beginning = line.substring(0, Math.min(line.length(), SENT_BYTES));
-            send.accept(new RulesMessage.Printed((beginning + "\n").getBytes(StandardCharsets.UTF_8), true));
+            send.accept(new RulesMessage.Printed((beginning + "\n").getBytes(StandardCharsets.UTF_8), true, false));
+        } else if (number == SENT_LOG_LINES + 1) {
+            send.accept(new RulesMessage.Printed(new byte[0], false, true));
         }
     }
 
@@ -157,9 +163,9 @@ final class RulesWatchdog {
         public void write(byte[] bytes, int offset, int length) {
             var room = SENT_BYTES - printed.getAndAdd(length);
             var test = running.get();
-            if (room > 0 && test != null && test.printed == printed) {
+            if (room >= 0 && test != null && test.printed == printed) {
                 var fitting = Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length));
-                send.accept(new RulesMessage.Printed(fitting, false));
+                send.accept(new RulesMessage.Printed(fitting, false, length > room));
             }
         }
     }
