@@ -81,6 +81,7 @@ final class RandomMoves {
 
     /** Waits until all moves are complete, and checks that only the replicas of a partition still have its folder. */
     void end() {
+        cluster.simulation.runUntil(() -> accepted > 0, SETTLING_MS);      // the faults may have prevented every move so far
         isEnded = true;
         assertThat(accepted).as("moves that were accepted").isPositive();
         cluster.simulation.runFor(10_000);                                 // the last request may still be on its way
