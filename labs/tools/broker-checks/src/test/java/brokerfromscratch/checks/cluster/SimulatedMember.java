@@ -56,6 +56,7 @@ final class SimulatedMember {
     private final SimulatedCluster cluster;
     private final Set<Integer> takenOver = new TreeSet<>();        // it still reads them, but it was silent for too long
     private ClassicRequests classic;                               // null in a process with group.protocol=consumer
+    private CoordinatorChanges coordinators;
     private boolean mustRestart;
     private Set<Integer> reported;                                 // null: the next heartbeat has all fields
     private Uuid topicId;
@@ -79,6 +80,7 @@ final class SimulatedMember {
     private void begin() {
         var protocol = protocols.get();
         say("starts as " + protocol);
+        coordinators = new CoordinatorChanges(cluster);
         classic = protocol == Protocol.CONSUMER ? null : new ClassicRequests(this, protocol == Protocol.COOPERATIVE);
         heartbeat();
     }
@@ -144,9 +146,15 @@ final class SimulatedMember {
         }
         client.ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT, HEARTBEAT_VERSION, request, response -> {
             response.filter(arrives -> !oneIn(8)).map(each -> ((ConsumerGroupHeartbeatResponse) each).data())
-                    .ifPresentOrElse(this::answered, () -> reported = null);
+                    .ifPresentOrElse(this::answered, this::responseLost);
             work();
         });
+        coordinators.sentTo(client.lastBroker());
+    }
+
+    private void responseLost() {
+        reported = null;
+        coordinators.responseLost();
     }
 
     private void answered(ConsumerGroupHeartbeatResponseData response) {
@@ -155,15 +163,30 @@ final class SimulatedMember {
             heard();
             epoch = response.memberEpoch();
             Optional.ofNullable(response.assignment()).ifPresent(this::receive);
+            coordinators.accepted(response.assignment() != null);
+            if (coordinators.mayLackAssignment()) {
+                say("asks for its assignment again, which a real consumer would not do");
+                reported = null;
+            }
             return;
         }
         reported = null;
         switch (error) {
-            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS -> client.disconnect("wrong broker");
+            case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE -> {
+                coordinators.responseLost();                       // its change may be committed all the same
+                client.disconnect("wrong broker");
+            }
+            case COORDINATOR_LOAD_IN_PROGRESS -> client.disconnect("wrong broker");
             case UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID -> dropEverything("gets " + error);
             case GROUP_ID_NOT_FOUND -> {                           // it was removed, and the others are a classic group now
                 assertThat(epoch > 0 && mayBeRemoved()).as("%s gets %s: %s", name, error, response.errorMessage()).isTrue();
                 dropEverything("gets " + error);
+            }
+            case FENCED_INSTANCE_ID -> {
+                assertThat(isStatic && coordinators.isUnknownToCoordinator()).as("%s gets %s", name, error).isTrue();
+                dropEverything("ends, because a replaced coordinator has fenced it");
+                process++;
+                coordinators = new CoordinatorChanges(cluster);
             }
             default -> throw new AssertionError(name + " gets " + error);
         }
