@@ -82,7 +82,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
             then.accept(error, ProducerIdAndEpoch.NONE);
         } else {
             findOrCreate(producer.transactionalId())
-                    .submit(new Request(stored -> start(stored, producer), OptionalInt.of(timeoutMs), false, then));
+                    .submit(new Request(stored -> start(stored, producer), OptionalInt.of(timeoutMs), true, then));
         }
     }
 
@@ -99,14 +99,25 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
         return new Decision(stored.transaction(), isRetry ? Errors.NONE : Errors.PRODUCER_FENCED);
     }
 
-    /**
-     * Adds partitions to the producer's transaction, and answers for each of them.
-     *
-     * @param verifyOnly changes nothing, and answers {@code TRANSACTION_ABORTABLE} for partitions that were not added before
-     */
-    void add(TransactionalProducer producer, List<TopicPartition> partitions, boolean verifyOnly,
+    /** Why the coordinator is asked about the partitions of a transaction. */
+    enum Addition {
+        /** Transaction version 1. Its requests look the same in each transaction, so one that changes nothing needs a write. */
+        BY_PRODUCER,
+        /** Transaction version 2, in which the epoch identifies the transaction. */
+        BY_LEADER,
+        /** Changes nothing, and answers {@code TRANSACTION_ABORTABLE} for partitions that were not added before. */
+        VERIFY_ONLY;
+
+        static Addition ofLeader(boolean verifyOnly) {
+            return verifyOnly ? VERIFY_ONLY : BY_LEADER;
+        }
+    }
+
+    /** Adds partitions to the producer's transaction, and answers for each of them. */
+    void add(TransactionalProducer producer, List<TopicPartition> partitions, Addition addition,
             Consumer<Function<TopicPartition, Errors>> then) {
-        submit(producer, false, (stored, epoch) -> {
+        var verifyOnly = addition == Addition.VERIFY_ONLY;
+        submit(producer, addition == Addition.BY_PRODUCER, (stored, epoch) -> {
             var decision = TransactionStateMachine.add(stored.transaction(), epoch, partitions);
             return verifyOnly ? new Decision(stored.transaction(), decision.error()) : decision;
         }, (error, current) -> {

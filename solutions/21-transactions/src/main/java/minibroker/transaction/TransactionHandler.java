@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import minibroker.group.CoordinatorTopic;
 import minibroker.metadata.MetadataImage;
 import minibroker.offset.OffsetSettings;
+import minibroker.transaction.TransactionCoordinator.Addition;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
@@ -81,7 +82,7 @@ public final class TransactionHandler {
     public void addPartitions(ApiContext context, AbstractRequest body, Responder reply) {
         var request = (AddPartitionsToTxnRequest) body;
         var data = new AddPartitionsToTxnResponseData();
-        if (context.apiVersion() < FIRST_ADD_VERSION_OF_BROKERS) {
+        if (isFromProducer(context)) {
             add(context, request.normalizeRequest().data().transactions().iterator().next(), result ->
                     reply.reply(new AddPartitionsToTxnResponse(data.setResultsByTopicV3AndBelow(result.topicResults()))));
         } else if (!context.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
@@ -93,6 +94,10 @@ public final class TransactionHandler {
                         reply.reply(new AddPartitionsToTxnResponse(data));
                     });
         }
+    }
+
+    private static boolean isFromProducer(ApiContext addPartitions) {
+        return addPartitions.apiVersion() < FIRST_ADD_VERSION_OF_BROKERS;
     }
 
     /** Adds all partitions or none. */
@@ -107,16 +112,16 @@ public final class TransactionHandler {
         if (partitions.isEmpty() || partitions.stream().anyMatch(each -> refusal(context, producer, each).isPresent())) {
             answer.accept(each -> refusal(context, producer, each).orElse(Errors.OPERATION_NOT_ATTEMPTED));
         } else {
-            coordinator.add(producer, partitions, asked.verifyOnly(), answer);
+            var addition = isFromProducer(context) ? Addition.BY_PRODUCER : Addition.ofLeader(asked.verifyOnly());
+            coordinator.add(producer, partitions, addition, answer);
         }
     }
 
     private Optional<Errors> refusal(ApiContext context, TransactionalProducer producer, TopicPartition partition) {
-        var isFromProducer = context.apiVersion() < FIRST_ADD_VERSION_OF_BROKERS;
-        if (isFromProducer && !mayUse(context, producer.transactionalId())) {
+        if (isFromProducer(context) && !mayUse(context, producer.transactionalId())) {
             return Optional.of(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
         }
-        if (isFromProducer && !mayWriteTo(context, partition.topic())) {
+        if (isFromProducer(context) && !mayWriteTo(context, partition.topic())) {
             return Optional.of(Errors.TOPIC_AUTHORIZATION_FAILED);
         }
         return image.get().partition(partition.topic(), partition.partition()).isPresent() ? Optional.empty()
@@ -134,7 +139,7 @@ public final class TransactionHandler {
         } else if (!context.allows(AclOperation.READ, ResourceType.GROUP, request.groupId())) {
             reject(body, Errors.GROUP_AUTHORIZATION_FAILED, reply);
         } else {
-            coordinator.add(producer, List.of(partition), false, errorOf ->
+            coordinator.add(producer, List.of(partition), Addition.BY_PRODUCER, errorOf ->
                     reply.reply(new AddOffsetsToTxnResponse(new AddOffsetsToTxnResponseData()
                             .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, errorOf.apply(partition)).code()))));
         }

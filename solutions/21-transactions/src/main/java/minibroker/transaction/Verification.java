@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import minibroker.transaction.TransactionCoordinator.Addition;
 import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -96,7 +97,7 @@ public final class Verification {
             Consumer<Function<TopicPartition, Errors>> then) {
         var coordinator = leaders.coordinatorOf(producer.transactionalId());
         if (leaders.isThisBroker(coordinator)) {
-            local.add(producer, asked, !adds, then);
+            local.add(producer, asked, Addition.ofLeader(!adds), then);
             return;
         }
         leaders.<AddPartitionsToTxnResponse>send(coordinator, producer.id(), request(producer, asked, adds), response -> {
