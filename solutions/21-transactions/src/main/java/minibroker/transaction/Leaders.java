@@ -58,9 +58,17 @@ public final class Leaders {
 
     /** Returns the leader of the partition of a coordinator's topic that stores {@code key}; it may be {@link #NO_LEADER}. */
     public int coordinatorOf(String topicName, String key) {
+        return partitionOf(topicName, key).map(PartitionRecord::leader).orElse(NO_LEADER);
+    }
+
+    /** Returns the epoch of the newest coordinator of this id that this broker knows, or -1. */
+    int coordinatorEpoch(String transactionalId) {
+        return partitionOf(TransactionSettings.TOPIC, transactionalId).map(PartitionRecord::leaderEpoch).orElse(-1);
+    }
+
+    private Optional<PartitionRecord> partitionOf(String topicName, String key) {
         return metadata.image().topic(topicName)
-                .flatMap(topic -> topic.partition(CoordinatorTopic.partitionFor(key, topic.partitions().size())))
-                .map(PartitionRecord::leader).orElse(NO_LEADER);
+                .flatMap(topic -> topic.partition(CoordinatorTopic.partitionFor(key, topic.partitions().size())));
     }
 
     public boolean isThisBroker(int brokerId) {

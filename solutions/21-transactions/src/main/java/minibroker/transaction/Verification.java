@@ -48,7 +48,7 @@ public final class Verification {
      */
     void verify(TransactionalProducer producer, Collection<TopicIdPartition> wanted, boolean adds,
             Consumer<Function<TopicIdPartition, Errors>> then) {
-        var before = lastMarkers(producer, wanted);
+        var before = lastMarkers(producer, wanted, adds);
         Consumer<Function<TopicPartition, Errors>> answered = answers -> then.accept(partition -> known(producer, partition)
                 .map(known -> {
                     // A marker that has arrived meanwhile may have ended the transaction about which the coordinator has
@@ -65,11 +65,18 @@ public final class Verification {
         }
     }
 
-    /** Returns the partitions in which the producer would begin a transaction, each with the offset of its last marker. */
-    private Map<TopicPartition, Long> lastMarkers(TransactionalProducer producer, Collection<TopicIdPartition> wanted) {
+    /**
+     * Returns the partitions in which the producer would begin a transaction, each with the offset of its last marker.
+     *
+     * <p>With version 1, it leaves out those whose marker came from a newer coordinator than this broker knows. We would ask the
+     * replaced one, for which the transaction is still open.
+     */
+    private Map<TopicPartition, Long> lastMarkers(TransactionalProducer producer, Collection<TopicIdPartition> wanted,
+            boolean adds) {
         var offsets = new LinkedHashMap<TopicPartition, Long>();
         wanted.forEach(partition -> known(producer, partition)
                 .filter(known -> known.epoch() <= producer.epoch() && !known.isOpenIn(producer.epoch()))
+                .filter(known -> adds || known.coordinatorEpoch() <= leaders.coordinatorEpoch(producer.transactionalId()))
                 .ifPresent(known -> offsets.put(partition.topicPartition(), known.markerOffset())));
         return offsets;
     }

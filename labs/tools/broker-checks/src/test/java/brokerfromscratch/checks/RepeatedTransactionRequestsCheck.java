@@ -3,6 +3,7 @@ package brokerfromscratch.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +71,18 @@ class RepeatedTransactionRequestsCheck {
         broker.ask(4, producer.add(READINGS, 4));
 
         assertThat(broker.error(4, producer.add(READINGS, 4))).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    @Test
+    @DisplayName("is not asked to verify a late batch by a leader that has the marker of its successor")
+    void verification() {
+        var commit = producer.commitOffset(READINGS, Uuid.ZERO_UUID, 42);
+        broker.ask(3, producer.addOffsets());
+        assertThat(broker.error(3, commit)).isEqualTo(Errors.NONE);
+
+        broker.ask(1, producer.abortMarker(new TopicPartition("__consumer_offsets", 0), 1, 0));
+
+        assertThat(broker.error(3, commit)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
     }
 
     private Errors repeatedAfterCutOff(int version, ApiMessage request) {
