@@ -239,7 +239,7 @@ final class ClientRequests {
                 .put(ApiKeys.DESCRIBE_GROUPS, admin::describe)
                 .put(ApiKeys.DELETE_GROUPS, admin::delete)
                 .put(ApiKeys.OFFSET_COMMIT, commits::commit)
-                .put(ApiKeys.OFFSET_FETCH, new StableOffsetsHandler(metadata::image, groups, pending, commits::fetch))
+                .put(ApiKeys.OFFSET_FETCH, new StableOffsetsHandler(metadata::image, groups, offsets, commits::fetch))
                 .put(ApiKeys.OFFSET_DELETE, commits::delete);
         security.queued().add(groups.pacer()::run, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP, ApiKeys.HEARTBEAT,
                 ApiKeys.LEAVE_GROUP, ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT, ApiKeys.LIST_GROUPS,

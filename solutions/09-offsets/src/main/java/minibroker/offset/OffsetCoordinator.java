@@ -140,9 +140,25 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         committed.commit(groupId, offsets, then);
     }
 
-    /** Removes those of the group's offsets that {@code unwanted} accepts. */
+    /**
+     * Removes those of the group's offsets that {@code unwanted} accepts. Even if there are none, it succeeds only after a
+     * commit, because an earlier attempt may still be uncommitted, or a newer coordinator may have such offsets.
+     */
     public void deleteOffsets(String groupId, Predicate<TopicPartition> unwanted, Consumer<Errors> then) {
+        if (partitionsOf(groupId).anyMatch(unwanted)) {
+            deleteIfAny(groupId, unwanted, then);
+        } else {
+            confirmCoordinator(groupId, then);
+        }
+    }
+
+    private void deleteIfAny(String groupId, Predicate<TopicPartition> unwanted, Consumer<Errors> then) {
         committed.delete(groupId, partitionsOf(groupId).filter(unwanted).toList(), then);
+    }
+
+    /** Deletes an offset that cannot exist. That changes nothing, but only the current coordinator gets it committed. */
+    public void confirmCoordinator(String groupId, Consumer<Errors> then) {
+        append(groupId, List.of(new OffsetCommit(groupId, new TopicPartition("", 0), null)), then);
     }
 
     /** Removes the topic's offsets: they mean nothing in a topic that is created with the same name later. */
@@ -158,7 +174,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     private void searchForDeletedTopics() {
         var names = new LinkedHashSet<>(deletedTopics);
         groups.groupIds().forEach(groupId ->
-                pacer.run(() -> deleteOffsets(groupId, partition -> names.contains(partition.topic()), ignored -> {})));
+                pacer.run(() -> deleteIfAny(groupId, partition -> names.contains(partition.topic()), ignored -> {})));
         afterSearch.forEach(pacer::run);
         afterSearch.clear();
         deletedTopics.clear();
@@ -170,7 +186,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         }
         var nowMs = clock.wallMs();
         var offsets = offsets(groupId);
-        deleteOffsets(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
+        deleteIfAny(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
             if (error == Errors.NONE && partitionsOf(groupId).findAny().isEmpty()) {
                 groups.delete(groupId, ignored -> {});            // does nothing if the group has members
             }

@@ -249,6 +249,10 @@ public final class OffsetsHandler {
                 }
             }
         }
+        if (accepted.isEmpty()) {
+            reply.reply(answer.build());
+            return;
+        }
         offsets.deleteOffsets(request.groupId(), accepted::contains, outcome -> {
             accepted.forEach(partition -> answer.addPartition(partition.topic(), partition.partition(), outcome));
             reply.reply(answer.build());

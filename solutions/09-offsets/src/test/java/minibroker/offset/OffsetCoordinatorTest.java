@@ -241,6 +241,20 @@ class OffsetCoordinatorTest {
     }
 
     @Test
+    @DisplayName("does not confirm a repeated deletion before the first one is committed")
+    void repeatsADeletion() {
+        leadAndLoad();
+        commit(42);
+        replicated = Errors.REQUEST_TIMED_OUT;
+        assertThat(deleteOffset()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        assertThat(deleteOffset()).as("the retry, which finds no offset").isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        replicated = Errors.NONE;
+        assertThat(deleteOffset()).isEqualTo(Errors.NONE);
+    }
+
+    @Test
     @DisplayName("removes offsets that were committed longer ago than offsets.retention.minutes, and then the group")
     void expires() {
         leadAndLoad();
@@ -295,6 +309,12 @@ class OffsetCoordinatorTest {
     private Errors commit(long offset) {
         var answers = new ArrayList<Errors>();
         onLoop(() -> offsets.commit(GROUP, Map.of(READINGS, committed(offset)), answers::add));
+        return answers.get(0);
+    }
+
+    private Errors deleteOffset() {
+        var answers = new ArrayList<Errors>();
+        onLoop(() -> offsets.deleteOffsets(GROUP, READINGS::equals, answers::add));
         return answers.get(0);
     }
 

@@ -53,11 +53,6 @@ public final class PendingOffsets implements CoordinatorLog.State {
         log.append(groupId, offsets.batchOf(records).producer(producer.id(), producer.epoch(), 0).transactional(), then);
     }
 
-    /** Deletes an offset that cannot exist. That changes nothing, but only the current coordinator gets it committed. */
-    void confirmCoordinator(String groupId, Consumer<Errors> then) {
-        log.append(groupId, offsets.batchOf(List.of(new OffsetCommit(groupId, new TopicPartition("", 0), null))), then);
-    }
-
     @Override
     public void replay(BatchHeader batch, Record record, Predicate<String> keys) {
         if (!batch.isTransactional()) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import minibroker.group.GroupCoordinator;
 import minibroker.metadata.MetadataImage;
+import minibroker.offset.OffsetCoordinator;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * <p>The proof is a committed record, so it is made only where it is needed: in a cluster that uses transactions, for a group
  * without members. The commits of members are fenced by their generation.
  */
-public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinator groups, PendingOffsets offsets,
+public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinator groups, OffsetCoordinator offsets,
         ApiHandler next) implements ApiHandler {
 
     @Override
