@@ -50,6 +50,7 @@ public final class CoordinatedGroup {
     private TimedGroup group;
     private EventLoop.Timer timer;
     private long timerMs = NEVER;
+    private boolean isInDoubt;                                                       // whether the stored group is committed
     private boolean stopped;
 
     CoordinatedGroup(String groupId, EventLoop loop, Pacer pacer, Environment env, Settings settings, GroupStore store,
@@ -152,7 +153,11 @@ public final class CoordinatedGroup {
             return;
         }
         waitFor(memberId, then);
-        if (afterSave != null && group.state() == State.STABLE) {
+        if (isInDoubt && afterSave == null && group.state() == State.STABLE) {
+            var effects = new ArrayList<GroupEffect>(List.of(new Save(group.metadata())));
+            effects.addAll(group.sync(nowMs(), memberId, generation, assignments));
+            perform(effects);
+        } else if (afterSave != null && group.state() == State.STABLE) {
             afterSave.addAll(group.sync(nowMs(), memberId, generation, assignments));     // a crash may still undo the assignment
         } else {
             perform(group.sync(nowMs(), memberId, generation, assignments));
@@ -268,6 +273,7 @@ public final class CoordinatedGroup {
             return;                             // its id may belong to a group of another kind by now
         }
         if (error == Errors.NONE) {
+            isInDoubt = false;
             perform(afterwards);
         } else {
             log.accept("returns to its last stored generation, because storing it has failed with " + error);
@@ -276,7 +282,9 @@ public final class CoordinatedGroup {
         }
     }
 
+    /** The store also has records that are not committed, so the group is saved again before a member gets its partitions. */
     private void restore() {
+        isInDoubt = true;
         group = new TimedGroup(nowMs(), store.saved(groupId), initialDelayMs(), log);
         scheduleTick();
     }

@@ -120,6 +120,21 @@ class CoordinatedGroupTest {
     }
 
     @Test
+    @DisplayName("gives no member its partitions from a save that has timed out, until another one succeeds")
+    void savesAgainAfterATimeout() {
+        var member = join("", "instance").memberId();
+        store.answer = Errors.COORDINATOR_NOT_AVAILABLE;
+        sync(member);
+
+        assertThat(sync(member).error()).as("the retry").isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        store.answer = Errors.NONE;
+        assertThat(sync(member).error()).isEqualTo(Errors.NONE);
+        store.answer = Errors.COORDINATOR_NOT_AVAILABLE;
+        assertThat(sync(member).error()).as("without another save").isEqualTo(Errors.NONE);
+    }
+
+    @Test
     @DisplayName("also lets a member wait that asks for its partitions while the group is being saved")
     void waitsForARunningSave() {
         var first = ask(answer -> group.join(member("", "first"), true, answer));
@@ -226,7 +241,7 @@ class CoordinatedGroupTest {
 
         @Override
         public void save(String groupId, GroupMetadata group, Consumer<Errors> then) {
-            if (answer == Errors.NONE) {
+            if (answer == Errors.NONE || answer == Errors.COORDINATOR_NOT_AVAILABLE) {     // a timeout leaves it in the log
                 groups.put(groupId, group);
             }
             if (unfinished == null) {
