@@ -49,7 +49,7 @@ final class CoordinatedConsumerGroup implements Group {
     private final RebalanceLines rebalances;
     private final Deadlines sessions;
     private final Deadlines steps;                                  // to give up partitions, or for a classic one to join or sync
-    private final Set<String> committed = new TreeSet<>();          // members whose assignments are known to be committed
+    private final Set<String> committed = new TreeSet<>();          // members whose records are known to be committed
     private final Set<String> checkedRegexes = new TreeSet<>();     // compared with checkedImage; "" for members without one
     private MetadataImage checkedImage;
     private ConsumerGroup group = ConsumerGroup.NONE;
@@ -75,6 +75,9 @@ final class CoordinatedConsumerGroup implements Group {
     void replay(GroupRecord record) {
         var before = group;
         group = group.with(record);
+        if (record instanceof MemberOf member) {
+            committed.remove(member.memberId());
+        }
         if (record instanceof AssignmentOf changed && !before.current(changed.memberId()).equals(changed.value())) {
             committed.remove(changed.memberId());
             steps.cancel(changed.memberId());
@@ -138,9 +141,10 @@ final class CoordinatedConsumerGroup implements Group {
             change.add(new AssignmentOf(memberId, after));          // after a failed write, or a change of the coordinator
         }
         var assigned = Optional.of(after.assignment().assigned()).filter(partitions -> withPartitions);
+        var member = change.result().members().get(memberId);
         var before = group;
         write(change, error -> {
-            if (error == Errors.NONE && group.members().containsKey(memberId) && group.current(memberId).equals(after)) {
+            if (error == Errors.NONE && member.equals(group.members().get(memberId)) && group.current(memberId).equals(after)) {
                 committed.add(memberId);
             }
             then.accept(error == Errors.NONE ? new Answer(error, after.epoch(), assigned) : Answer.of(error));

@@ -142,6 +142,19 @@ class ConsumerGroupCoordinatorTest {
     }
 
     @Test
+    @DisplayName("does not confirm a member's change that is written, but not committed, even if its assignment stays")
+    void waitsForTheCommitOfAMember() {
+        var change = heartbeat("a", ask(join("a")).memberEpoch()).setRebalanceTimeoutMs(2 * REBALANCE_TIMEOUT_MS);
+        replicated = Errors.REQUEST_TIMED_OUT;
+        assertThat(error(change)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        assertThat(error(change)).as("the retry, which changes nothing").isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        replicated = Errors.NONE;
+        assertThat(error(change)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
     @DisplayName("has the same group after a replay, and removes a member that stays silent from then on")
     void replays() {
         var epoch = ask(join("a")).memberEpoch();
