@@ -128,8 +128,13 @@ public final class GroupCoordinator {
         if (hasMembers(groupId)) {
             then.accept(Errors.NON_EMPTY_GROUP);
         } else {
-            group(groupId).ifPresentOrElse(group -> group.delete(then), () -> then.accept(Errors.GROUP_ID_NOT_FOUND));
+            group(groupId).ifPresentOrElse(group -> group.delete(then), () -> answerNotFound(groupId, then));
         }
+    }
+
+    /** A client that repeats a deletion takes this error for success, so the first attempt must be committed by then. */
+    private void answerNotFound(String groupId, Consumer<Errors> then) {
+        store.whenCommitted(groupId, error -> then.accept(error == Errors.NONE ? Errors.GROUP_ID_NOT_FOUND : error));
     }
 
     void deleteClassic(String groupId, Consumer<Errors> then) {

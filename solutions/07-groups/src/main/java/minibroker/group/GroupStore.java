@@ -50,4 +50,9 @@ public interface GroupStore {
 
     /** Removes the group and everything that is stored with it. */
     void delete(String groupId, Consumer<Errors> then);
+
+    /** Calls {@code then} once: with {@code NONE} when all earlier changes of the group are safe, including its deletion. */
+    default void whenCommitted(String groupId, Consumer<Errors> then) {
+        then.accept(Errors.NONE);
+    }
 }

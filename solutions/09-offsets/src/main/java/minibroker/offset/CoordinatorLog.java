@@ -3,6 +3,8 @@ package minibroker.offset;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -89,6 +91,7 @@ public final class CoordinatorLog implements PartitionListener {
     private static final class Led {
         final TopicIdPartition partition;
         LogReader reader;
+        List<Consumer<Errors>> waitingForLastWrite;                               // null if that has its result
 
         Led(TopicIdPartition partition) {
             this.partition = partition;
@@ -162,7 +165,7 @@ public final class CoordinatorLog implements PartitionListener {
             then.accept(error);
             return;
         }
-        append(led.get(partitionOf(key)).partition, records.build(), then);
+        append(led.get(partitionOf(key)), records.build(), then);
     }
 
     /** Writes the marker of a transaction, which concerns all keys of a partition. The rest is as for {@link #append}. */
@@ -171,16 +174,41 @@ public final class CoordinatorLog implements PartitionListener {
         if (here == null || toLoad.contains(here)) {
             then.accept(here == null ? Errors.NOT_COORDINATOR : Errors.COORDINATOR_LOAD_IN_PROGRESS);
         } else {
-            append(here.partition, batch, then);
+            append(here, batch, then);
         }
     }
 
-    private void append(TopicIdPartition partition, ByteBuffer batch, Consumer<Errors> then) {
+    private void append(Led here, ByteBuffer batch, Consumer<Errors> then) {
         var header = BatchHeader.read(batch, 0);
-        var keys = keysOf(partition);
-        leader.append(partition, batch, AppendOrigin.COORDINATOR, ACKS_ALL, commitTimeoutMs,
-                baseOffset -> BatchRecords.of(batch, 0).forEach(record -> state.replay(header, record, keys)),
-                outcome -> then.accept(forClients(outcome.error())));
+        var keys = keysOf(here.partition);
+        var waiting = new ArrayList<>(List.of(then));
+        leader.append(here.partition, batch, AppendOrigin.COORDINATOR, ACKS_ALL, commitTimeoutMs, baseOffset -> {
+            here.waitingForLastWrite = waiting;
+            BatchRecords.of(batch, 0).forEach(record -> state.replay(header, record, keys));
+        }, outcome -> {
+            if (here.waitingForLastWrite == waiting) {
+                here.waitingForLastWrite = null;
+            }
+            var error = forClients(outcome.error());
+            waiting.forEach(each -> each.accept(error));
+        });
+    }
+
+    /**
+     * Calls {@code then} once: with {@code NONE} when all records are committed from which the state of {@code key} follows now.
+     * It is for a request that finds nothing to do, perhaps because of its own first attempt. This writes nothing, so it does not
+     * prove that this broker is still the coordinator.
+     */
+    public void whenCommitted(String key, Consumer<Errors> then) {
+        var now = offsets(key);
+        if (now.isEmpty()) {
+            then.accept(Errors.NOT_COORDINATOR);
+        } else if (now.get().highWatermark() >= now.get().logEndOffset()) {
+            then.accept(Errors.NONE);
+        } else {
+            Optional.ofNullable(led.get(partitionOf(key)).waitingForLastWrite)
+                    .ifPresentOrElse(waiting -> waiting.add(then), () -> then.accept(Errors.COORDINATOR_NOT_AVAILABLE));
+        }
     }
 
     /**

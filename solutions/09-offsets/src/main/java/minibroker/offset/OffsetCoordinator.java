@@ -220,6 +220,11 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         append(groupId, tombstones(groupId), then);                               // one batch: all of it or nothing is deleted
     }
 
+    @Override
+    public void whenCommitted(String groupId, Consumer<Errors> then) {
+        log.whenCommitted(groupId, then);
+    }
+
     /** Returns the records that delete all that this layer stores of a group. */
     public List<CoordinatorRecord> tombstones(String groupId) {
         var records = new ArrayList<CoordinatorRecord>();

@@ -192,11 +192,24 @@ final class ShareGroup implements Group {
         } else if (!member.equals(known) && !coordinator.hasRoom()) {
             then.accept(Errors.GROUP_MAX_SIZE_REACHED);
         } else {
-            change(memberId, member, newTopics, known == null ? "has joined" : "has changed its subscription", then);
+            var mayBeRetry = member.equals(known) && changes.topics() != null;
+            change(memberId, member, newTopics, known == null ? "has joined" : "has changed its subscription",
+                    mayBeRetry ? afterEarlierChanges(then) : then);
             if (members.containsKey(memberId)) {
                 watch(memberId);
             }
         }
+    }
+
+    /** A retry finds nothing to write, but its first attempt may not be committed yet. */
+    private Consumer<Errors> afterEarlierChanges(Consumer<Errors> then) {
+        return error -> {
+            if (error == Errors.NONE) {
+                coordinator.confirm(groupId, List.of(), then);
+            } else {
+                then.accept(error);
+            }
+        };
     }
 
     private void remove(String memberId, String whatHappened, Consumer<Errors> then) {

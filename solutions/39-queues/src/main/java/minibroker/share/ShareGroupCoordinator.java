@@ -277,6 +277,15 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         below.log().append(groupId, batch, then);
     }
 
+    /** The same for a client's change. Without records it may be a retry, so it waits for the commit of the earlier ones. */
+    void confirm(String groupId, List<ShareRecord> records, Consumer<Errors> then) {
+        if (records.isEmpty()) {
+            below.log().whenCommitted(groupId, then);
+        } else {
+            append(groupId, records, then);
+        }
+    }
+
     /** A group is kept as long as something of it is stored. */
     private void change(String groupId, Consumer<ShareGroup> change) {
         var group = groups.computeIfAbsent(groupId, id -> new ShareGroup(id, this, loop));

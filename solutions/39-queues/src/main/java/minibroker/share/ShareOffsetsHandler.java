@@ -140,7 +140,7 @@ public final class ShareOffsetsHandler {
         groups.reset(request.groupId(), startOffsets, whenStored(body, reply, new AlterShareGroupOffsetsResponse(data)));
     }
 
-    private void delete(ApiContext context, AbstractRequest body, Responder reply) {
+    void delete(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((DeleteShareGroupOffsetsRequest) body).data();
         requireEmptyGroup(context, AclOperation.DELETE, request.groupId(), false);
         var data = new DeleteShareGroupOffsetsResponseData();
@@ -156,7 +156,7 @@ public final class ShareOffsetsHandler {
                     .setTopicId(topicId.orElse(Uuid.ZERO_UUID)).setErrorCode(error.code())
                     .setErrorMessage(error == Errors.UNKNOWN_TOPIC_OR_PARTITION ? "The group has no offsets there." : null));
         }
-        groups.append(request.groupId(), List.copyOf(tombstones),
+        groups.confirm(request.groupId(), List.copyOf(tombstones),
                 whenStored(body, reply, new DeleteShareGroupOffsetsResponse(data)));
     }
 
