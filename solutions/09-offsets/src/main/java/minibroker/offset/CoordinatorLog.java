@@ -90,6 +90,7 @@ public final class CoordinatorLog implements PartitionListener {
     /** A partition that this broker leads. */
     private static final class Led {
         final TopicIdPartition partition;
+        MetadataImage firstImage;                                                 // like the reader, null when it is loaded
         LogReader reader;
         List<Consumer<Errors>> waitingForLastWrite;                               // null if that has its result
 
@@ -139,6 +140,19 @@ public final class CoordinatorLog implements PartitionListener {
         return availability(key) != Errors.NONE ? Optional.empty()
                 : Optional.ofNullable(led.get(partitionOf(key))).flatMap(here -> partitions.find(here.partition))
                         .map(hosted -> hosted.log().offsets());
+    }
+
+    MetadataImage image() {
+        return image.get();
+    }
+
+    /**
+     * Returns the image to which the record belongs that is being replayed for this key. While the log is loaded, that is the one
+     * in which this broker became the leader. It has all topics that earlier coordinators knew, except deleted ones: all brokers
+     * apply the metadata in the same order, and a coordinator writes nothing after the change that has replaced it.
+     */
+    MetadataImage imageOfRecords(String key) {
+        return Optional.ofNullable(led.get(partitionOf(key))).map(here -> here.firstImage).orElseGet(image);
     }
 
     /** Returns the number of the partition that stores the key. */
@@ -236,6 +250,7 @@ public final class CoordinatorLog implements PartitionListener {
             return;                                                   // a new epoch of the same leader changes nothing
         }
         var here = new Led(partition);
+        here.firstImage = image.get();
         led.put(partition.partition(), here);
         availability.leading(partition.partition());
         toLoad.add(here);
@@ -275,6 +290,7 @@ public final class CoordinatorLog implements PartitionListener {
             if (!readSome(here)) {
                 toLoad.remove();
                 availability.loaded(here.partition.partition());
+                here.firstImage = null;
                 here.reader = null;
                 state.loaded(keysOf(here.partition));
             }

@@ -1,11 +1,10 @@
 package minibroker.offset;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,24 +39,27 @@ import org.slf4j.LoggerFactory;
  */
 public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State, PartitionListener {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCoordinator.class);
+    private static final int RETRY_MS = 1_000;
+    private static final int TOMBSTONES_PER_BATCH = 1_000;              // of deleted topics, which can have any size
 
     private final Clock clock;
     private final CoordinatorLog log;
     private final CommittedOffsets committed = new CommittedOffsets(this::append);
     private final StoredGroups stored = new StoredGroups();
     private final UnreplicatedOffsets unreplicated;
+    private final OffsetTopics topics;
     private final Set<String> groupIds = new TreeSet<>();               // groups of which something is stored
-    private final Set<String> deletedTopics = new TreeSet<>();          // the search for their offsets has not begun
-    private final List<Runnable> afterSearch = new ArrayList<>();       // requests that have arrived since
     private GroupCoordinator groups;
     private EventLoop loop;
     private Pacer pacer;
     private Function<String, Set<TopicPartition>> unstable = groupId -> Set.of();
+    private boolean isSearchPlanned;                                    // for the offsets of deleted topics
 
     public OffsetCoordinator(Clock clock, CoordinatorLog log) {
         this.clock = clock;
         this.log = log;
         this.unreplicated = new UnreplicatedOffsets(log);
+        this.topics = new OffsetTopics(log);
         log.begin(this);
     }
 
@@ -70,13 +72,9 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         expireRegularly(settings.get(OffsetSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS), retentionMs);
     }
 
-    /** Handles a request about offsets now or in a later turn, but only after the offsets of deleted topics are removed. */
+    /** Handles a request about offsets now or in a later turn. */
     public void pace(Runnable request) {
-        if (deletedTopics.isEmpty()) {
-            pacer.run(request);
-        } else {
-            afterSearch.add(request);
-        }
+        pacer.run(request);
     }
 
     private void expireRegularly(long intervalMs, long retentionMs) {
@@ -93,17 +91,18 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         return committed.offsets(groupId);
     }
 
-    /** Returns the group's offsets without the changes that still wait for replicas. */
+    /** Returns the group's offsets without the changes that still wait for replicas, and without those of deleted topics. */
     Map<TopicPartition, OffsetAndMetadata> replicatedOffsets(String groupId) {
         var before = unreplicated.before(groupId);
-        if (before.isEmpty()) {
+        var deleted = topics.deleted(groupId);
+        if (before.isEmpty() && deleted.isEmpty()) {
             return offsets(groupId);
         }
         var replicated = new TreeMap<TopicPartition, OffsetAndMetadata>(
                 Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition));
         replicated.putAll(offsets(groupId));
         replicated.putAll(before);
-        replicated.values().removeIf(Objects::isNull);
+        replicated.entrySet().removeIf(each -> each.getValue() == null || deleted.contains(each.getKey().topic()));
         return replicated;
     }
 
@@ -111,7 +110,8 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     Function<TopicPartition, OffsetAndMetadata> replicatedOffsetOf(String groupId) {
         var before = unreplicated.before(groupId);
         var newest = offsets(groupId);
-        return partition -> before.getOrDefault(partition, newest.get(partition));
+        return partition -> topics.isDeleted(groupId, partition.topic()) ? null
+                : before.getOrDefault(partition, newest.get(partition));
     }
 
     /** Returns the partitions whose newest offset still waits for replicas. */
@@ -137,7 +137,12 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
 
     /** Calls {@code then} when the offsets are committed. */
     public void commit(String groupId, Map<TopicPartition, OffsetAndMetadata> offsets, Consumer<Errors> then) {
-        committed.commit(groupId, offsets, then);
+        var error = prepareCommit(groupId, offsets.keySet());
+        if (error == Errors.NONE) {
+            committed.commit(groupId, offsets, then);
+        } else {
+            then.accept(error);
+        }
     }
 
     /**
@@ -161,25 +166,6 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         append(groupId, List.of(new OffsetCommit(groupId, new TopicPartition("", 0), null)), then);
     }
 
-    /** Removes the topic's offsets: they mean nothing in a topic that is created with the same name later. */
-    @Override
-    public void topicDeleted(Topic topic) {
-        if (deletedTopics.isEmpty()) {
-            loop.submit(() -> pacer.run(this::searchForDeletedTopics));
-        }
-        deletedTopics.add(topic.name());
-    }
-
-    /** Adds one step for each group, however many topics were deleted. It is a step itself, so those run after it. */
-    private void searchForDeletedTopics() {
-        var names = new LinkedHashSet<>(deletedTopics);
-        groups.groupIds().forEach(groupId ->
-                pacer.run(() -> deleteIfAny(groupId, partition -> names.contains(partition.topic()), ignored -> {})));
-        afterSearch.forEach(pacer::run);
-        afterSearch.clear();
-        deletedTopics.clear();
-    }
-
     private void expire(String groupId, long retentionMs) {
         if (!unstable(groupId).isEmpty() || groups.group(groupId).filter(Group::holdsOffsets).isPresent()) {
             return;                                               // a transaction uses it, or members that are stored elsewhere
@@ -191,6 +177,71 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
                 groups.delete(groupId, ignored -> {});            // does nothing if the group has members
             }
         });
+    }
+
+    // ---- deleted topics ----
+
+    /** Returns {@code NONE} if offsets of these partitions may be written now, without mixing with those of a deleted topic. */
+    public Errors prepareCommit(String groupId, Collection<TopicPartition> partitions) {
+        for (var partition : partitions) {
+            if (log.image().topic(partition.topic()).isEmpty()) {
+                return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            }
+            if (topics.isDeleted(groupId, partition.topic()) && !removeDeletedTopics(groupId)) {
+                return Errors.COORDINATOR_NOT_AVAILABLE;
+            }
+        }
+        return Errors.NONE;
+    }
+
+    /** The topic's offsets are hidden from now on. But the next coordinator needs tombstones, in case the name is used again. */
+    @Override
+    public void topicDeleted(Topic topic) {
+        planSearch(0);
+    }
+
+    /** One search serves all topics that are deleted until it begins, which is after the steps of the last one. */
+    private void planSearch(long delayMs) {
+        if (!isSearchPlanned) {
+            isSearchPlanned = true;
+            loop.schedule(delayMs, () -> pacer.run(() -> {
+                isSearchPlanned = false;
+                search(groupId -> true);
+            }));
+        }
+    }
+
+    private void search(Predicate<String> wanted) {
+        topics.groupIds(wanted).forEach(groupId -> pacer.run(() -> {
+            if (availability(groupId) == Errors.NONE && !removeDeletedTopics(groupId)) {
+                planSearch(RETRY_MS);
+            }
+        }));
+    }
+
+    /** Returns false if the log has rejected a tombstone. One that is lost in a failover is written by the next coordinator. */
+    private boolean removeDeletedTopics(String groupId) {
+        var deleted = topics.deleted(groupId);
+        if (deleted.isEmpty()) {
+            return true;
+        }
+        var left = partitionsOf(groupId).filter(partition -> deleted.contains(partition.topic())).toList();
+        for (int i = 0; i < left.size(); i += TOMBSTONES_PER_BATCH) {
+            committed.delete(groupId, left.subList(i, Math.min(left.size(), i + TOMBSTONES_PER_BATCH)), ignored -> {});
+        }
+        if (partitionsOf(groupId).anyMatch(partition -> deleted.contains(partition.topic()))) {
+            return false;
+        }
+        topics.forget(groupId, deleted::contains);
+        unreplicated.forget(groupId, deleted);
+        return true;
+    }
+
+    /** Notes to which topic a replayed offset belongs, even if its transaction is still open. */
+    public void noteTopic(OffsetCommit commit) {
+        if (commit.value() != null) {
+            topics.add(commit.groupId(), commit.partition().topic());
+        }
     }
 
     // ---- the groups of layer 07 ----
@@ -274,24 +325,30 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         if (record instanceof OffsetCommit commit) {
             unreplicated.add(groupId, commit.partition(), offsets(groupId).get(commit.partition()));
             committed.replay(commit);
+            noteTopic(commit);
         } else {
             stored.replay((GroupState) record);
         }
         groupIds.add(groupId);
         if (offsets(groupId).isEmpty() && stored.metadata(groupId) == GroupMetadata.NEW) {
             groupIds.remove(groupId);
+            if (record instanceof GroupState && unstable(groupId).isEmpty()) {
+                topics.forget(groupId, topic -> true);
+            }
         }
     }
 
     @Override
     public void loaded(Predicate<String> keys) {
         groupIds.stream().filter(keys).forEach(groups::findOrCreate);
+        search(keys);
     }
 
     @Override
     public void dropped(Predicate<String> keys) {
         committed.drop(keys);
         unreplicated.drop(keys);
+        topics.drop(keys);
         stored.drop(keys);
         groupIds.removeIf(keys);
         groups.drop(keys);

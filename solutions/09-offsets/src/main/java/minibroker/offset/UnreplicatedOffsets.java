@@ -3,6 +3,7 @@ package minibroker.offset;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import minibroker.log.LogOffsets;
 import org.apache.kafka.common.TopicPartition;
@@ -39,6 +40,12 @@ final class UnreplicatedOffsets {
             }
         }));
         return before;
+    }
+
+    /** Forgets what the group's offsets were in deleted topics, so that they never appear in a new one with the same name. */
+    void forget(String groupId, Set<String> topics) {
+        log.offsets(groupId).ifPresent(now -> waiting(groupId, now)
+                .removeIf(change -> change.groupId().equals(groupId) && topics.contains(change.partition().topic())));
     }
 
     void drop(Predicate<String> groupIds) {

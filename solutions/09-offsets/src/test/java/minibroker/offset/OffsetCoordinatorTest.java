@@ -6,9 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,10 +21,9 @@ import minibroker.log.LogDirectory;
 import minibroker.log.LogDirectorySettings;
 import minibroker.log.LogSettings;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.metadata.MetadataRecord.RemoveTopicRecord;
 import minibroker.metadata.MetadataRecord.TopicRecord;
-import minibroker.produce.AppendGate;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
@@ -42,7 +39,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.pcollections.TreePMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,18 +47,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class OffsetCoordinatorTest {
     private static final String GROUP = "group";
     private static final TopicPartition READINGS = new TopicPartition("readings", 0);
+    private static final TopicPartition ALARMS = new TopicPartition("alarms", 0);
     private static final TopicIdPartition HOME = new TopicIdPartition(new Uuid(7, 7), 0, OffsetSettings.TOPIC);
     private static final List<Integer> US = List.of(1);
-    private static final MetadataImage IMAGE = MetadataImage.EMPTY.with(new TopicRecord(HOME.topic(), HOME.topicId()))
-            .with(new PartitionRecord(HOME.topicId(), 0, US, US, 1, 0, 0));
 
     private final Simulation simulation = new Simulation(1);
     private final SimNode node = simulation.addNode("broker");
+    private MetadataImage image = MetadataImage.EMPTY.with(new TopicRecord(HOME.topic(), HOME.topicId()))
+            .with(new PartitionRecord(HOME.topicId(), 0, US, US, 1, 0, 0))
+            .with(new TopicRecord(READINGS.topic(), new Uuid(8, 0)));
+    private long createdTopics;
     private Partitions partitions;
     private LeaderAppend leader;
     private CoordinatorLog log;
     private OffsetCoordinator offsets;
     private GroupCoordinator groups;
+    private Errors admitted = Errors.NONE;
     private Errors replicated = Errors.NONE;
     private boolean followersFetch = true;
 
@@ -77,9 +77,10 @@ class OffsetCoordinatorTest {
                 throw new UncheckedIOException(e);
             }
             var settings = Settings.of(Stream.concat(GroupSettings.ALL.stream(), OffsetSettings.ALL.stream()).toList(), Map.of());
-            leader = new LeaderAppend(here.env().clock(), partitions, AppendGate.OPEN,
+            leader = new LeaderAppend(here.env().clock(), partitions,
+                    (partition, batch, origin, acks, then) -> then.accept(admitted),
                     (partition, requiredOffset, acks, deadlineMs, then) -> then.accept(replicated));
-            log = new CoordinatorLog(OffsetSettings.TOPIC, here.loop(), () -> IMAGE, partitions, leader, 5_000);
+            log = new CoordinatorLog(OffsetSettings.TOPIC, here.loop(), () -> image, partitions, leader, 5_000);
             offsets = new OffsetCoordinator(here.env().clock(), log);
             groups = new GroupCoordinator(here.loop(), here.env(), settings, offsets);
             offsets.begin(groups, here.loop(), settings);
@@ -143,6 +144,7 @@ class OffsetCoordinatorTest {
     @DisplayName("reads a long log in several turns, so that others are served in between")
     void doesNotKeepOthersWaiting() {
         leadAndLoad();
+        create("a-topic-with-a-long-name");
         var many = IntStream.range(0, 500).boxed().collect(Collectors.toMap(
                 partition -> new TopicPartition("a-topic-with-a-long-name", partition), partition -> committed(1)));
         for (int i = 0; i < 40; i++) {
@@ -271,30 +273,130 @@ class OffsetCoordinatorTest {
     }
 
     @Test
-    @DisplayName("visits each group once when many topics are deleted, and before it handles the next request")
+    @DisplayName("shows no offset of a deleted topic while it is still visiting the groups, and writes one tombstone for each")
     void removesOffsetsOfDeletedTopics() {
         leadAndLoad();
         var groupIds = IntStream.range(0, 2 * Pacer.MAX_STEPS).mapToObj(i -> "group-" + i).toList();
-        groupIds.forEach(groups::findOrCreate);
         onLoop(() -> groupIds.forEach(id -> offsets.commit(id, Map.of(READINGS, committed(1)), error -> {})));
-        var visits = new AtomicInteger();
-        offsets.findUnstableWith(groupId -> {
-            visits.incrementAndGet();
-            return Set.of();
-        });
 
-        var withOffsets = new ArrayList<Long>();
         onLoop(() -> {
-            Stream.of("alarms", "positions", "readings")
-                    .forEach(name -> offsets.topicDeleted(new Topic(name, Uuid.ONE_UUID, TreePMap.empty())));
-            offsets.pace(() -> withOffsets.add(groupIds.stream().filter(id -> !offsets.offsets(id).isEmpty()).count()));
+            delete(READINGS.topic());
+            create(READINGS.topic());
+            assertThat(groupIds).allMatch(id -> offsets.replicatedOffsets(id).isEmpty());
         });
 
-        assertThat(withOffsets).containsExactly(0L);
-        assertThat(visits).hasValue(groupIds.size());
+        assertThat(groupIds).allMatch(id -> offsets.offsets(id).isEmpty());
+        assertThat(log.offsets(GROUP).orElseThrow().logEndOffset()).isEqualTo(2L * groupIds.size());
+    }
+
+    @Test
+    @DisplayName("removes the offsets of a topic that was deleted while it was down, for the next coordinator, too")
+    void deletedWhileDown() {
+        leadAndLoad();
+        create(ALARMS.topic());
+        onLoop(() -> offsets.commit(GROUP, Map.of(READINGS, committed(42), ALARMS, committed(7)), error -> {}));
+        node.kill();
+        image = image.with(new RemoveTopicRecord(image.topic(READINGS.topic()).orElseThrow().id()));
+
+        boot();
+        leadAndLoad();
+        create(READINGS.topic());
+        reload();
+
+        assertThat(offsets.replicatedOffsets(GROUP)).containsOnlyKeys(ALARMS);
+    }
+
+    @Test
+    @DisplayName("removes those of a topic that is deleted and created again while it loads")
+    void deletedWhileLoading() {
+        leadAndLoad();
+        commit(42);
+        log.following(HOME, 2, 1);
+
+        lead();
+        delete(READINGS.topic());
+        create(READINGS.topic());
+        simulation.runFor(10);
+
+        assertThat(offsets.offsets(GROUP)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("keeps an offset in the new topic if it learns of the old one's deletion just before it takes over")
+    void deletedBeforeItLeads() {
+        leadAndLoad();
+        commit(42);                                                    // as if its predecessor had written it for the new topic
+        log.following(HOME, 2, 1);
+
+        delete(READINGS.topic());
+        create(READINGS.topic());
+        leadAndLoad();
+
+        assertThat(offsets.replicatedOffsets(GROUP)).containsOnlyKeys(READINGS);
+    }
+
+    @Test
+    @DisplayName("hides the offsets of a deleted topic while the log rejects their tombstones, and tries again")
+    void retriesTombstones() {
+        leadAndLoad();
+        commit(42);
+        admitted = Errors.NOT_ENOUGH_REPLICAS;
+        onLoop(() -> delete(READINGS.topic()));
+        create(READINGS.topic());
+        assertThat(offsets.replicatedOffsetOf(GROUP).apply(READINGS)).isNull();
+
+        admitted = Errors.NONE;
+        simulation.runFor(2_000);
+        reload();
+
+        assertThat(offsets.offsets(GROUP)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("keeps a commit in the new topic that arrives before that retry")
+    void commitsBeforeTheRetry() {
+        leadAndLoad();
+        commit(42);
+        admitted = Errors.NOT_ENOUGH_REPLICAS;
+        onLoop(() -> delete(READINGS.topic()));
+        create(READINGS.topic());
+        admitted = Errors.NONE;
+
+        assertThat(commit(3)).isEqualTo(Errors.NONE);
+        simulation.runFor(2_000);
+
+        assertThat(offsets.replicatedOffsetOf(GROUP).apply(READINGS).offset()).isEqualTo(3);
+    }
+
+    @Test
+    @DisplayName("does not show an old offset in the new topic while its tombstone waits for replicas")
+    void unreplicatedTombstone() {
+        leadAndLoad();
+        commit(42);
+        followersFetch = false;
+
+        onLoop(() -> delete(READINGS.topic()));
+        create(READINGS.topic());
+
+        assertThat(offsets.replicatedOffsetOf(GROUP).apply(READINGS)).isNull();
     }
 
     // ---- scenario ----
+
+    private void create(String topic) {
+        image = image.with(new TopicRecord(topic, new Uuid(8, ++createdTopics)));
+    }
+
+    private void delete(String name) {
+        var topic = image.topic(name).orElseThrow();
+        image = image.with(new RemoveTopicRecord(topic.id()));
+        offsets.topicDeleted(topic);
+    }
+
+    private void reload() {
+        log.following(HOME, 2, 1);
+        leadAndLoad();
+    }
 
     private void lead() {
         partitions.leading(HOME, 0);

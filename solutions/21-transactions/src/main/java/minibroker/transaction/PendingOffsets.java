@@ -50,7 +50,12 @@ public final class PendingOffsets implements CoordinatorLog.State {
 
     /** Writes offsets of a group as a part of the producer's transaction. */
     void write(TransactionalProducer producer, String groupId, List<OffsetCommit> records, Consumer<Errors> then) {
-        log.append(groupId, offsets.batchOf(records).producer(producer.id(), producer.epoch(), 0).transactional(), then);
+        var error = offsets.prepareCommit(groupId, records.stream().map(OffsetCommit::partition).toList());
+        if (error == Errors.NONE) {
+            log.append(groupId, offsets.batchOf(records).producer(producer.id(), producer.epoch(), 0).transactional(), then);
+        } else {
+            then.accept(error);
+        }
     }
 
     @Override
@@ -61,6 +66,7 @@ public final class PendingOffsets implements CoordinatorLog.State {
             var isCommit = TransactionMarker.of(record).isCommit();
             take(batch.producerId(), keys).forEach(key -> end(key, batch.producerId(), isCommit));
         } else if (OffsetCoordinator.parse(record).orElse(null) instanceof OffsetCommit commit) {
+            offsets.noteTopic(commit);
             byGroup.computeIfAbsent(commit.groupId(), id -> new LinkedHashMap<>())
                     .computeIfAbsent(commit.partition(), partition -> new PendingCommits()).add(batch.producerId(), commit);
             byProducer.computeIfAbsent(batch.producerId(), id -> new LinkedHashSet<>())
