@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,9 +42,7 @@ class MixedClusterCheck {
 
         cluster.restart(1);
         Patience.await("three replicas are in sync").until(() -> clients.inSyncReplicas("readings", 0).equals(List.of(1, 2, 3)));
-        Patience.await("broker 1 can be elected")
-                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof PreferredLeaderNotAvailableException)
-            .untilAsserted(() -> clients.electFirstReplica("readings", 0));     // the asked broker can be behind
+        clients.electFirstReplica("readings", 0);
         Patience.await("broker 1 leads").until(() -> clients.leader("readings", 0) == 1);
         producer.send(new ProducerRecord<>("readings", "after")).get();
         assertThat(clients.read(new TopicPartition("readings", 0), 3)).extracting(record -> record.value())
