@@ -30,6 +30,8 @@ final class SimulatedAdmin {
 
     final SimulatedCluster cluster;
     private final Map<Integer, SimClient> clients = new TreeMap<>();
+    private ClusterNode asked;                                 // the broker of the last request
+    private boolean sawNoneInSync;
 
     SimulatedAdmin(Run run) {
         cluster = new SimulatedCluster(run.simulation(), run.random(), 1, node -> {
@@ -53,6 +55,16 @@ final class SimulatedAdmin {
         arrange(AdminMessages.creation(AdminStep.MOVING, List.of(1, 2)));
         arrange(MoveRequests.throttle(AdminStep.MOVING, "follower", "0:3", 0));
         cluster.simulation.runFor(1_000);
+        cluster.simulation.observe(() -> sawNoneInSync |= asked.isReady() && hasNoneInSync(asked.broker().image()));
+    }
+
+    private static boolean hasNoneInSync(MetadataImage image) {
+        return image.topic(AdminStep.MOVING).filter(topic -> topic.partitions().get(0).isr().isEmpty()).isPresent();
+    }
+
+    /** Returns true if, at some time since the last request was sent, its broker saw no replica of the moving topic in sync. */
+    boolean sawNoneInSync() {
+        return sawNoneInSync;
     }
 
     private void arrange(ApiMessage request) {
@@ -65,6 +77,8 @@ final class SimulatedAdmin {
     }
 
     Optional<AbstractResponse> response(ClusterNode broker, ApiMessage request, int timeoutMs) {
+        asked = broker;
+        sawNoneInSync = false;
         var client = clients.get(broker.id).waitingAtMost(timeoutMs);
         var api = ApiKeys.forId(request.apiKey());
         var responses = new ArrayList<Optional<AbstractResponse>>();

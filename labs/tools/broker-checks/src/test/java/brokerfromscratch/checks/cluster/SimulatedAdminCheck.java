@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.checks.admin.AdminModel;
 import brokerfromscratch.checks.admin.AdminStep;
+import brokerfromscratch.checks.admin.AdminStep.Answer;
 import brokerfromscratch.checks.admin.AdminStep.Kind;
 import brokerfromscratch.checks.admin.Facts;
 import brokerfromscratch.checks.admin.Facts.Fact;
@@ -120,9 +121,21 @@ class SimulatedAdminCheck {
                 model.timedOut(step);
                 return false;
             }
-            model.answered(step, answer);
+            tellModel(step, answer);
             assertState(broker, step.subject());
             return true;
+        }
+
+        /**
+         * As in Kafka, a move can't be cancelled while no replica is in sync, which the model cannot foresee. That refusal
+         * changes nothing and shows that there is a move, just as a list with one entry does.
+         */
+        private void tellModel(AdminStep step, Answer answer) {
+            if (step.kind() == Kind.CANCEL_MOVE && answer.error() == Errors.INVALID_REPLICA_ASSIGNMENT && admin.sawNoneInSync()) {
+                model.answered(new AdminStep(Kind.LIST_MOVES, step.subject(), 0, false), new Answer(Errors.NONE, 1));
+            } else {
+                model.answered(step, answer);
+            }
         }
 
         private void assertFinalState() {
