@@ -62,7 +62,10 @@ final class SimulatedAdmin {
         return image.topic(AdminStep.MOVING).filter(topic -> topic.partitions().get(0).isr().isEmpty()).isPresent();
     }
 
-    /** Returns true if, at some time since the last request was sent, its broker saw no replica of the moving topic in sync. */
+    /**
+     * Returns true if the moving topic has had no in-sync replica at any time since the last request was sent. This uses the
+     * metadata of the broker that received the request.
+     */
     boolean sawNoneInSync() {
         return sawNoneInSync;
     }

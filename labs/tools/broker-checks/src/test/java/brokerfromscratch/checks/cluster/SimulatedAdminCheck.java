@@ -127,8 +127,9 @@ class SimulatedAdminCheck {
         }
 
         /**
-         * As in Kafka, a move can't be cancelled while no replica is in sync, which the model cannot foresee. That refusal
-         * changes nothing and shows that there is a move, just as a list with one entry does.
+         * Passes a response to the model. Like Kafka, a broker refuses to cancel a move while no replica is in sync, but the
+         * model doesn't track in-sync replicas. That refusal proves that a move is in progress, so the model gets it as a
+         * {@code LIST_MOVES} that found one.
          */
         private void tellModel(AdminStep step, Answer answer) {
             if (step.kind() == Kind.CANCEL_MOVE && answer.error() == Errors.INVALID_REPLICA_ASSIGNMENT && admin.sawNoneInSync()) {
