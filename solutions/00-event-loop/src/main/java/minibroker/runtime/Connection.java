@@ -37,6 +37,11 @@ public interface Connection {
         close(why);
     }
 
+    /** Returns false if the log should leave out this failure of a handler, because a peer can cause it again and again. */
+    default boolean mayLog(Throwable failure) {
+        return true;
+    }
+
     /** Lowers the listener's limit for the next frames, for example until the peer has logged in; a larger value restores it. */
     default void limitFrames(int maxFrameBytes) {}
 

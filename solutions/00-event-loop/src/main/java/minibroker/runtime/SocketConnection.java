@@ -173,6 +173,11 @@ final class SocketConnection implements Connection, ReadyHandler {
     }
 
     @Override
+    public boolean mayLog(Throwable failure) {
+        return transport.failures().admits(failure, transport.nowNanos());
+    }
+
+    @Override
     public void limitFrames(int maxFrameBytes) {
         reader.limit(maxFrameBytes);
     }
@@ -465,7 +470,9 @@ final class SocketConnection implements Connection, ReadyHandler {
                 end(e.getMessage() != null ? e.getMessage() : e.toString());
             }
         } catch (RuntimeException | OutOfMemoryError e) {
-            LOG.error("{}: closing the connection, because its handler failed", id, e);
+            if (mayLog(e)) {
+                LOG.error("{}: closing the connection, because its handler failed", id, e);
+            }
             end("the handler failed: " + e);
         }
     }

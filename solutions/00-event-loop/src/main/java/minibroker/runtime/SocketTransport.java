@@ -52,6 +52,7 @@ public final class SocketTransport implements Transport {
     private final BufferPool buffersForResponses = new BufferPool(Long.MAX_VALUE);
     private final WriteCoalescer coalescer = new WriteCoalescer();
     private final ClosingLog log;
+    private final FailureLimit failures = new FailureLimit();
     private final RefusalLog refusals = new RefusalLog(LOG::warn);
     private final long maxUnsentBytes;
     private final long maxIdleNanos;
@@ -327,6 +328,10 @@ public final class SocketTransport implements Transport {
 
     ClosingLog log() {
         return log;
+    }
+
+    FailureLimit failures() {
+        return failures;
     }
 
     boolean someWaitForBuffers() {

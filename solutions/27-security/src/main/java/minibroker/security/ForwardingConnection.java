@@ -45,6 +45,11 @@ abstract class ForwardingConnection implements Connection {
     }
 
     @Override
+    public boolean mayLog(Throwable failure) {
+        return next().mayLog(failure);
+    }
+
+    @Override
     public void limitFrames(int maxFrameBytes) {
         next().limitFrames(maxFrameBytes);
     }
