@@ -239,7 +239,8 @@ final class RaftNode {
     /** Reports what another node knows about the leader. Returns what this node knows now. */
     Vote.Response learn(int epoch, int leaderId) {
         rights.metHistory(state.epoch());
-        if (!isSecondLeader(epoch, leaderId)) {
+        var isStranger = leaderId != QuorumState.NOBODY && !voters.contains(leaderId);      // we have no address to follow it
+        if (!isStranger && !isSecondLeader(epoch, leaderId)) {
             state.learn(epoch, leaderId, nowMs());
         }
         settle();
