@@ -12,6 +12,7 @@ import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.BatchValidator;
 import minibroker.record.TransactionMarker;
+import minibroker.runtime.StateChange;
 import minibroker.segment.Segment;
 
 /** All derived states of one log. If their answers differ, the most restrictive one applies. */
@@ -36,12 +37,14 @@ final class DerivedStates {
 
     void appended(BatchHeader batch, long segmentBaseOffset, int position) {
         var marker = markerOf(batch, segments.active(), position);
-        for (var state : states) {
-            state.appended(batch, segmentBaseOffset, position);
-            if (marker != null) {
-                state.transactionEnded(batch, marker);
+        StateChange.run("updating the state of a log", () -> {
+            for (var state : states) {
+                state.appended(batch, segmentBaseOffset, position);
+                if (marker != null) {
+                    state.transactionEnded(batch, marker);
+                }
             }
-        }
+        });
     }
 
     /** Returns the marker in a batch of the log; null for other batches, and if compaction has left only the header. */

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import minibroker.record.BatchBuilder;
 import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
 import minibroker.record.BatchStamp;
+import minibroker.runtime.StateChange;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
@@ -29,6 +31,20 @@ class AppendTest {
         assertThat(world.offsets()).containsExactly(0L, 3L, 5L);
         assertThat(world.headers()).allMatch(header -> header.partitionLeaderEpoch() == 7);
         assertThat(world.log().offsets()).isEqualTo(new LogOffsets(0, 0, 0, 9));
+    }
+
+    @Test
+    @DisplayName("stops the broker if the batch is written, but a derived state fails to follow it")
+    void derivedStateFails() {
+        var failing = new DerivedState() {
+            @Override
+            public void appended(BatchHeader batch, long segmentBaseOffset, int position) {
+                throw new IllegalStateException("planted by the test");
+            }
+        };
+        var other = new LogWorld(new Simulation(1)).with((partition, storage, directory) -> List.of(failing)).start();
+
+        assertThatThrownBy(() -> other.append(batch(1, 3, 10))).hasCauseInstanceOf(StateChange.Incomplete.class);
     }
 
     @Test

@@ -2,6 +2,7 @@ package minibroker.metadata;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ import minibroker.record.BatchBuilder;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
+import minibroker.runtime.StateChange;
 import minibroker.segment.Segment;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -117,19 +119,30 @@ public final class LocalJournal implements MetadataJournal {
     public void propose(int controllerEpoch, List<MetadataRecord> atomically, Consumer<Errors> whenCommitted) {
         if (controllerEpoch != EPOCH) {
             loop.submit(() -> whenCommitted.accept(Errors.NOT_CONTROLLER));
-        } else if (broken || !append(atomically, whenCommitted)) {
+        } else {
+            var batch = batchOf(atomically);
+            StateChange.run("writing to the metadata log", () -> write(batch, atomically, whenCommitted));
+        }
+    }
+
+    private ByteBuffer batchOf(List<MetadataRecord> records) {
+        var nowMs = env.clock().wallMs();
+        var batch = BatchBuilder.startingAt(log.offsets().logEndOffset()).leaderEpoch(EPOCH);
+        records.forEach(record -> batch.append(nowMs, null, codec.encode(record)));
+        return batch.build();
+    }
+
+    private void write(ByteBuffer batch, List<MetadataRecord> records, Consumer<Errors> whenCommitted) {
+        if (broken || !append(batch, records, whenCommitted)) {
             loop.submit(() -> whenCommitted.accept(Errors.KAFKA_STORAGE_ERROR));
         } else {
             forceNext();
         }
     }
 
-    private boolean append(List<MetadataRecord> records, Consumer<Errors> whenCommitted) {
-        var nowMs = env.clock().wallMs();
-        var batch = BatchBuilder.startingAt(log.offsets().logEndOffset()).leaderEpoch(EPOCH);
-        records.forEach(record -> batch.append(nowMs, null, codec.encode(record)));
+    private boolean append(ByteBuffer batch, List<MetadataRecord> records, Consumer<Errors> whenCommitted) {
         try {
-            var result = log.append(batch.build(), AppendOrigin.QUORUM, EPOCH, nowMs);
+            var result = log.append(batch, AppendOrigin.QUORUM, EPOCH, env.clock().wallMs());
             if (result instanceof AppendResult.Appended here) {
                 appended.add(new Proposal(here.endOffset(), records, whenCommitted));
                 unforced.add(log.segments().get(log.segments().size() - 1));

@@ -24,6 +24,7 @@ import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.Record;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.StateChange;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -198,7 +199,8 @@ public final class CoordinatorLog implements PartitionListener {
         var waiting = new ArrayList<>(List.of(then));
         leader.append(here.partition, batch, AppendOrigin.COORDINATOR, ACKS_ALL, commitTimeoutMs, baseOffset -> {
             here.waitingForLastWrite = waiting;
-            BatchRecords.of(batch, 0).forEach(record -> state.replay(header, record, keys));
+            StateChange.run("replaying a coordinator's records",
+                    () -> BatchRecords.of(batch, 0).forEach(record -> state.replay(header, record, keys)));
         }, outcome -> {
             if (here.waitingForLastWrite == waiting) {
                 here.waitingForLastWrite = null;

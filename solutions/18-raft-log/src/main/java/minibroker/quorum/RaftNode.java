@@ -10,6 +10,7 @@ import minibroker.election.QuorumState;
 import minibroker.election.Vote;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.StateChange;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,9 +120,12 @@ final class RaftNode {
 
     /** Brings everything in line with the current state. Must be called after each event. */
     void settle() {
-        if (settling) {
-            return;                                     // the call that is running notices every change
+        if (!settling) {                                // otherwise, the call that is running notices every change
+            StateChange.run("a step of the quorum", this::settleNow);
         }
+    }
+
+    private void settleNow() {
         settling = true;
         try {
             stopLeading();

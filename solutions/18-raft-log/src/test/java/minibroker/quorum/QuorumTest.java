@@ -1,7 +1,9 @@
 package minibroker.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import brokerfromscratch.testkit.SimClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -13,10 +15,14 @@ import minibroker.log.DerivedStateFactory;
 import minibroker.log.LogDirectory;
 import minibroker.log.LogDirectorySettings;
 import minibroker.metadata.LocalJournal;
+import minibroker.metadata.MetadataChange;
 import minibroker.quorum.QuorumWorld.NumberRecord;
+import minibroker.runtime.StateChange;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.BeginQuorumEpochRequest;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +38,36 @@ class QuorumTest {
         assertThat(world.simulation.nowMs()).isLessThan(1_000);
         world.simulation.runFor(1_000);
         assertThat(world.nodes).allMatch(node -> node.caughtUp && node.journal.leaderId() == leader.id);
+    }
+
+    @Test
+    @DisplayName("ignores a leader that is none of its voters")
+    void unknownLeader() {
+        world.bootAll();
+        var leader = world.leader();
+        var news = BeginQuorumEpochRequest.singletonRequest(LocalJournal.PARTITION.topicPartition(), null, 99, 7);
+
+        world.simulation.addNode("stranger").boot(node ->
+                new SimClient(node.env(), node.loop(), leader.machine.address(QuorumWorld.PORT))
+                        .ask(ApiKeys.BEGIN_QUORUM_EPOCH, (short) 0, news, response -> {}));
+        world.simulation.runFor(5_000);
+
+        assertThat(world.nodes).allMatch(node -> node.journal.leaderId() == leader.id && node.journal.epoch() < 99);
+    }
+
+    @Test
+    @DisplayName("stops a node that fails in a step of the quorum, even if another node's request has caused that step")
+    void failedStep() {
+        world.bootAll();
+        var leader = world.leader();
+        world.simulation.runFor(1_000);
+
+        leader.machine.loop().submit(() -> leader.metadata.change(image -> new MetadataChange(List.of(new NumberRecord(1)),
+                error -> {
+                    throw new IllegalStateException("planted by the test");
+                })));
+
+        assertThatThrownBy(() -> world.simulation.runFor(1_000)).hasCauseInstanceOf(StateChange.Incomplete.class);
     }
 
     @Test
