@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import minibroker.group.CoordinatorTopic;
 import minibroker.log.AppendOrigin;
 import minibroker.log.LogOffsets;
@@ -20,6 +21,7 @@ import minibroker.metadata.PartitionListener;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
+import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.Record;
@@ -47,6 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class CoordinatorLog implements PartitionListener {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLog.class);
     private static final int BYTES_PER_TURN = 1 << 16;
+    private static final int MOST_BYTES_AROUND_A_RECORD = 32;                     // its lengths, attributes and deltas
     private static final int RETRY_MS = 1_000;
     private static final short ACKS_ALL = -1;
 
@@ -181,6 +184,31 @@ public final class CoordinatorLog implements PartitionListener {
             return;
         }
         append(led.get(partitionOf(key)), records.build(), then);
+    }
+
+    /**
+     * Divides records that need not be written together into lists that each fit into a batch. There is at least one list.
+     *
+     * @param bytesOf the size of a record's key and value
+     */
+    public <T> List<List<T>> inBatches(String key, List<T> records, ToIntFunction<T> bytesOf) {
+        var maxBytes = Optional.ofNullable(led.get(partitionOf(key))).flatMap(here -> partitions.find(here.partition))
+                .map(hosted -> Math.min(hosted.log().settings().maxMessageBytes(), hosted.log().settings().segmentBytes()))
+                .filter(limit -> limit < BYTES_PER_TURN).orElse(BYTES_PER_TURN);
+        var batches = new ArrayList<List<T>>();
+        var first = 0;
+        long bytes = BatchFormat.HEADER_BYTES;
+        for (int i = 0; i < records.size(); i++) {
+            var recordBytes = MOST_BYTES_AROUND_A_RECORD + bytesOf.applyAsInt(records.get(i));
+            if (i > first && bytes + recordBytes > maxBytes) {
+                batches.add(records.subList(first, i));
+                first = i;
+                bytes = BatchFormat.HEADER_BYTES;
+            }
+            bytes += recordBytes;
+        }
+        batches.add(records.subList(first, records.size()));
+        return batches;
     }
 
     /** Writes the marker of a transaction, which concerns all keys of a partition. The rest is as for {@link #append}. */

@@ -40,7 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State, PartitionListener {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCoordinator.class);
     private static final int RETRY_MS = 1_000;
-    private static final int TOMBSTONES_PER_BATCH = 1_000;              // of deleted topics, which can have any size
 
     private final Clock clock;
     private final CoordinatorLog log;
@@ -151,14 +150,19 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
      */
     public void deleteOffsets(String groupId, Predicate<TopicPartition> unwanted, Consumer<Errors> then) {
         if (partitionsOf(groupId).anyMatch(unwanted)) {
-            deleteIfAny(groupId, unwanted, then);
+            committed.delete(groupId, partitionsOf(groupId).filter(unwanted).toList(), then);
         } else {
             confirmCoordinator(groupId, then);
         }
     }
 
-    private void deleteIfAny(String groupId, Predicate<TopicPartition> unwanted, Consumer<Errors> then) {
-        committed.delete(groupId, partitionsOf(groupId).filter(unwanted).toList(), then);
+    /** Deletes offsets on the broker's own initiative, in as many batches as that takes. {@code then} gets the last result. */
+    private void deleteInBatches(String groupId, Predicate<TopicPartition> unwanted, Consumer<Errors> then) {
+        var batches = log.inBatches(groupId, partitionsOf(groupId).filter(unwanted).toList(),
+                partition -> CoordinatorRecordCodec.key(new OffsetCommit(groupId, partition, null)).length).iterator();
+        while (batches.hasNext()) {
+            committed.delete(groupId, batches.next(), batches.hasNext() ? error -> {} : then);
+        }
     }
 
     /** Deletes an offset that cannot exist. That changes nothing, but only the current coordinator gets it committed. */
@@ -172,7 +176,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         }
         var nowMs = clock.wallMs();
         var offsets = offsets(groupId);
-        deleteIfAny(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
+        deleteInBatches(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
             if (error == Errors.NONE && partitionsOf(groupId).findAny().isEmpty()) {
                 groups.delete(groupId, ignored -> {});            // does nothing if the group has members
             }
@@ -225,10 +229,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         if (deleted.isEmpty()) {
             return true;
         }
-        var left = partitionsOf(groupId).filter(partition -> deleted.contains(partition.topic())).toList();
-        for (int i = 0; i < left.size(); i += TOMBSTONES_PER_BATCH) {
-            committed.delete(groupId, left.subList(i, Math.min(left.size(), i + TOMBSTONES_PER_BATCH)), ignored -> {});
-        }
+        deleteInBatches(groupId, partition -> deleted.contains(partition.topic()), ignored -> {});
         if (partitionsOf(groupId).anyMatch(partition -> deleted.contains(partition.topic()))) {
             return false;
         }

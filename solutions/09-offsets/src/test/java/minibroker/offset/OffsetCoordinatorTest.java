@@ -30,6 +30,7 @@ import minibroker.record.BatchBuilder;
 import minibroker.record.Record;
 import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
+import minibroker.runtime.StateChange;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.TopicIdPartition;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @DisplayName("A coordinator that stores its groups")
@@ -56,6 +58,7 @@ class OffsetCoordinatorTest {
     private MetadataImage image = MetadataImage.EMPTY.with(new TopicRecord(HOME.topic(), HOME.topicId()))
             .with(new PartitionRecord(HOME.topicId(), 0, US, US, 1, 0, 0))
             .with(new TopicRecord(READINGS.topic(), new Uuid(8, 0)));
+    private LogSettings logSettings = LogSettings.DEFAULT;
     private long createdTopics;
     private Partitions partitions;
     private LeaderAppend leader;
@@ -71,7 +74,7 @@ class OffsetCoordinatorTest {
         node.boot(here -> {
             try {
                 var logs = LogDirectory.open(here.env(), here.loop(), LogDirectorySettings.defaults(1), DerivedStateFactory.NONE);
-                partitions = new Partitions(logs, topic -> LogSettings.DEFAULT,
+                partitions = new Partitions(logs, topic -> logSettings,
                         each -> each.advanceHighWatermark(followersFetch ? each.offsets().logEndOffset() : 0));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -381,7 +384,60 @@ class OffsetCoordinatorTest {
         assertThat(offsets.replicatedOffsetOf(GROUP).apply(READINGS)).isNull();
     }
 
+    @Test
+    @DisplayName("accepts a commit in the new topic, even if the old one's tombstones need many batches")
+    void tombstonesOfManyPartitions() {
+        commitInManySmallBatches();
+
+        onLoop(() -> delete(READINGS.topic()));
+        create(READINGS.topic());
+
+        assertThat(commit(3)).isEqualTo(Errors.NONE);
+        reload();
+        assertThat(offsets.offsets(GROUP)).containsOnlyKeys(READINGS);
+    }
+
+    @Test
+    @DisplayName("lets more offsets expire than fit into one batch")
+    void expiresManyPartitions() {
+        commitInManySmallBatches();
+        onLoop(() -> groups.findOrCreate(GROUP));
+
+        node.skewClockMs(TimeUnit.DAYS.toMillis(8));
+        simulation.runFor(TimeUnit.MINUTES.toMillis(11));
+
+        assertThat(offsets.offsets(GROUP)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("stops the broker if a record that it has written cannot be replayed")
+    void failedReplay() {
+        leadAndLoad();
+        log.begin(new CoordinatorLog.State() {
+            @Override
+            public void replay(Record record) {
+                throw new IllegalStateException("a bug in the replay");
+            }
+
+            @Override
+            public void loaded(Predicate<String> keys) {}
+
+            @Override
+            public void dropped(Predicate<String> keys) {}
+        });
+
+        assertThatThrownBy(() -> commit(42)).hasCauseInstanceOf(StateChange.Incomplete.class);
+    }
+
     // ---- scenario ----
+
+    private void commitInManySmallBatches() {
+        logSettings = LogSettings.from(Settings.of(LogSettings.ALL, Map.of("max.message.bytes", "1000")));
+        leadAndLoad();
+        onLoop(() -> IntStream.range(0, 200).forEach(partition ->
+                offsets.commit(GROUP, Map.of(new TopicPartition(READINGS.topic(), partition), committed(42)), error -> {})));
+        assertThat(offsets.offsets(GROUP)).hasSize(200);
+    }
 
     private void create(String topic) {
         image = image.with(new TopicRecord(topic, new Uuid(8, ++createdTopics)));

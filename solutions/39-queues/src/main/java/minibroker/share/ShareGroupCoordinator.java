@@ -260,7 +260,7 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
 
     private void forgetDeletedTopics(String groupId) {
         find(groupId).ifPresent(group ->
-                append(groupId, group.tombstones(partition -> image().topic(partition.topicId()).isEmpty()), error -> {}));
+                appendInBatches(groupId, group.tombstones(partition -> image().topic(partition.topicId()).isEmpty())));
     }
 
     // ---- the log ----
@@ -284,6 +284,13 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         } else {
             append(groupId, records, then);
         }
+    }
+
+    /** Writes records that are independent of each other, and for which nothing waits. There can be any number of them. */
+    private void appendInBatches(String groupId, List<ShareRecord> records) {
+        below.log().inBatches(groupId, records, record -> ShareRecordCodec.key(groupId, record).length
+                        + (record.value() == null ? 0 : ShareRecordCodec.value(record).length))
+                .forEach(batch -> append(groupId, batch, error -> {}));
     }
 
     /** A group is kept as long as something of it is stored. */
@@ -333,7 +340,7 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         groups.keySet().stream().filter(keys).toList().forEach(groupId -> {
             groups.get(groupId).start();
             addMissingBeginnings(groupId);
-            append(groupId, truncatedToOwnLogs(groupId), error -> {});
+            appendInBatches(groupId, truncatedToOwnLogs(groupId));
             forgetDeletedTopics(groupId);
         });
     }

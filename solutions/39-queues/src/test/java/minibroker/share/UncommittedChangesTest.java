@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minibroker.group.GroupCoordinator;
 import minibroker.group.GroupSettings;
@@ -24,8 +25,11 @@ import minibroker.offset.OffsetSettings;
 import minibroker.produce.AppendGate;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
+import minibroker.reconciliation.Partition;
+import minibroker.runtime.Settings;
 import minibroker.share.ShareRecord.BeginningOf;
 import minibroker.share.ShareRecord.Member;
+import minibroker.share.ShareRecord.StateOf;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
 import minibroker.topics.Configuration;
@@ -49,6 +53,8 @@ class UncommittedChangesTest {
     private static final TopicIdPartition HOME = new TopicIdPartition(new Uuid(7, 7), 0, OffsetSettings.TOPIC);
     private static final MetadataImage IMAGE = MetadataImage.EMPTY.with(new TopicRecord(HOME.topic(), HOME.topicId()))
             .with(new PartitionRecord(HOME.topicId(), 0, List.of(1), List.of(1), 1, 0, 0));
+    private static final LogSettings SMALL_BATCHES =
+            LogSettings.from(Settings.of(LogSettings.ALL, Map.of("max.message.bytes", "1000")));
 
     private final Simulation simulation = new Simulation(1);
     private final SimNode node = simulation.addNode("broker");
@@ -64,7 +70,7 @@ class UncommittedChangesTest {
         node.boot(here -> {
             try {
                 var logs = LogDirectory.open(here.env(), here.loop(), LogDirectorySettings.defaults(1), DerivedStateFactory.NONE);
-                partitions = new Partitions(logs, topic -> LogSettings.DEFAULT, log -> {});
+                partitions = new Partitions(logs, topic -> SMALL_BATCHES, log -> {});
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -102,6 +108,20 @@ class UncommittedChangesTest {
         endWrites(Errors.REQUEST_TIMED_OUT);
 
         assertThat(join()).containsExactly(Errors.COORDINATOR_NOT_AVAILABLE);
+    }
+
+    @Test
+    @DisplayName("forgets a deleted topic, even if its tombstones need many batches")
+    void tombstonesOfManyPartitions() {
+        join();
+        var state = new StoredState(1, 0, ShareState.startingAt(0));
+        IntStream.range(0, 100).mapToObj(number -> new StateOf(new Partition(new Uuid(8, 8), number), state))
+                .forEach(record -> ask(then -> groups.append(GROUP, List.of(record), then)));
+        assertThat(groups.find(GROUP).orElseThrow().states()).hasSize(100);
+
+        ask(ignored -> groups.topicDeleted(null));
+
+        assertThat(groups.find(GROUP).orElseThrow().states()).isEmpty();
     }
 
     @Test
