@@ -48,8 +48,10 @@ final class PeerTap implements Link.Tap {
         }
     }
 
+    /** For an admin request, a broker asks the others for their epochs. That is a Vote, too, but from {@code quorum-2-reads}. */
     private static boolean isOfElection(byte[] frame) {
-        return LinkedCluster.ELECTION.stream().anyMatch(kind -> kind.id == Frames.content(frame).getShort());
+        return LinkedCluster.ELECTION.stream().anyMatch(kind -> kind.id == Frames.content(frame).getShort())
+            && !RequestHeader.parse(Frames.content(frame)).clientId().endsWith("-reads");
     }
 
     @Override

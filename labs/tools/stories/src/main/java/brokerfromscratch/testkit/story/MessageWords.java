@@ -77,6 +77,9 @@ final class MessageWords {
         var header = RequestHeader.parse(frame);
         var body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame)).request;
         requests.put(ends + " " + header.correlationId(), header);
+        if (body instanceof VoteRequest && QuorumWords.isForAdminRequest(header)) {
+            return "which epoch? (for an admin request)";
+        }
         return (header.apiKey() + " " + words(ends, body)).strip();
     }
 
@@ -110,7 +113,7 @@ final class MessageWords {
             return RequestWords.ofResponse(body);
         }
         if (body instanceof VoteResponse vote && vote.data().errorCode() == 0) {
-            return QuorumWords.answer(vote.data());
+            return QuorumWords.isForAdminRequest(header) ? QuorumWords.epoch(vote.data()) : QuorumWords.answer(vote.data());
         }
         var errors = RequestWords.errors(body);
         return header.apiKey() + ": " + (errors.isEmpty() ? "done" : RequestWords.list(errors, Errors::name));

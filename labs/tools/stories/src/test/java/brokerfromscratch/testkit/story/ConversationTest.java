@@ -35,14 +35,28 @@ class ConversationTest {
     void vote() {
         var request = new VoteRequest.Builder(VoteRequest.singletonRequest(METADATA, "cluster", 5, 2, 4, 87, false)).build();
         ask("n2", request, 1);
-        var answer = new VoteResponseData.PartitionData().setLeaderEpoch(5).setLeaderId(-1).setVoteGranted(true);
+        answer(request, new VoteResponseData.PartitionData().setLeaderEpoch(5).setLeaderId(-1).setVoteGranted(true));
+
+        assertThat(shown()).containsExactly("n2: VOTE for 2 in epoch 5", "n1: yes, epoch 5");
+    }
+
+    @Test
+    @DisplayName("don't look like an election if they only ask for the epoch")
+    void questionForAnAdminRequest() {
+        var request = new VoteRequest.Builder(VoteRequest.singletonRequest(METADATA, "cluster", 0, 2, 0, 0, true)).build();
+        send("n2", "10.0.0.2:50000-10.0.0.1:9093-7",
+            request.serializeWithHeader(new RequestHeader(ApiKeys.VOTE, request.version(), "quorum-2-reads", 1)));
+        answer(request, new VoteResponseData.PartitionData().setLeaderEpoch(5).setLeaderId(3));
+
+        assertThat(shown()).containsExactly("n2: which epoch? (for an admin request)", "n1: epoch 5, 3 leads");
+    }
+
+    private void answer(VoteRequest request, VoteResponseData.PartitionData answer) {
         var response = new VoteResponse(new VoteResponseData().setTopics(List.of(new VoteResponseData.TopicData()
             .setTopicName("__cluster_metadata").setPartitions(List.of(answer)))));
         var header = new RequestHeader(ApiKeys.VOTE, request.version(), "n2", 1).toResponseHeader();
         send("n1", "10.0.0.1:9093-10.0.0.2:50000-8", RequestUtils.serialize(header.data(),
             header.headerVersion(), response.data(), request.version()));
-
-        assertThat(shown()).containsExactly("n2: VOTE for 2 in epoch 5", "n1: yes, epoch 5");
     }
 
     @Test
