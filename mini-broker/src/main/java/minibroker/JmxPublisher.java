@@ -70,14 +70,21 @@ final class JmxPublisher implements AutoCloseable {
     }
 
     /** If the loop does not answer within a second, readers get the old copy, and do not wait again until it has answered. */
-    private synchronized void refresh() {
+    synchronized void refresh() {
         if (closed.getCount() == 0 || !asked.isDone() || System.nanoTime() - askedNanos < FRESH_MS * 1_000_000) {
             return;
         }
         asked = askLoop.get();
-        asked.thenAccept(fresh -> copy = fresh).completeOnTimeout(null, FRESH_MS, TimeUnit.MILLISECONDS).join();
+        asked.thenAccept(fresh -> copy = fresh).exceptionally(JmxPublisher::keepOldCopy)
+                .completeOnTimeout(null, FRESH_MS, TimeUnit.MILLISECONDS).join();
         register(copy);
         askedNanos = System.nanoTime();
+    }
+
+    /** A large request may have filled the heap for a moment, which must not end this thread. */
+    private static Void keepOldCopy(Throwable failure) {
+        LOG.warn("the metrics could not be copied: {}", failure.toString());
+        return null;
     }
 
     private void register(Map<String, Map<String, Number>> metrics) {
