@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import minibroker.runtime.Connection;
 import minibroker.runtime.FrameHandler;
 import minibroker.runtime.Transport;
+import minibroker.wire.RequestGuard;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -69,12 +70,8 @@ final class QueuedRequests {
         private void handleWaiting(Connection connection) {
             var frame = waiting;
             waiting = null;
-            try {
-                if (frame != null) {
-                    next.frame(connection, frame);
-                }
-            } catch (RuntimeException | OutOfMemoryError e) {       // in a later turn, it would stop the broker
-                connection.close("the handler failed: " + e);
+            if (frame != null) {                                    // there is no request yet, and so no guard of its own
+                RequestGuard.attempt(() -> next.frame(connection, frame), e -> connection.close("the handler failed: " + e));
             }
         }
     }

@@ -11,7 +11,8 @@ public interface ApiHandler {
      * Handles the request and replies exactly once, now or in a later turn. The request's records are slices of the connection's
      * buffer: they are valid until the reply or {@link Responder#releaseRequest}, and are overwritten afterwards.
      *
-     * <p>If this throws an exception, the client gets the error code that Kafka assigns to it.
+     * <p>If this throws an exception, the client gets the error code that Kafka assigns to it. For a later turn, see
+     * {@link Responder#guard}.
      */
     void handle(ApiContext context, AbstractRequest request, Responder reply);
 }

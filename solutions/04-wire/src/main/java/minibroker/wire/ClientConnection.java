@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import minibroker.runtime.Connection;
 import minibroker.runtime.FrameHandler;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -51,6 +50,7 @@ final class ClientConnection implements FrameHandler {
         AbstractRequest request;
         ApiHandler handler;
         var start = frame.position();
+        var frameBytes = frame.remaining();
         try {
             var head = RequestHead.read(frame);
             handler = table.handlerFor(head);
@@ -62,7 +62,8 @@ final class ClientConnection implements FrameHandler {
             return;
         }
         rememberClient(request);
-        answer(context, request, handler);
+        var reply = new RequestGuard(connection, context, new PendingResponse(this, connection, context, request));
+        reply.begin(frameBytes, () -> handler.handle(new ApiContext(context, access.get()), request, reply));
     }
 
     /** Returns the kind and the version that a frame begins with, even if the rest of its header cannot be read. */
@@ -80,26 +81,6 @@ final class ClientConnection implements FrameHandler {
         if (bytes > LARGEST_WITHOUT_RECORDS_BYTES && api != ApiKeys.PRODUCE) {
             throw new InvalidRequestException(
                     api.name + " of " + bytes + " bytes; " + LARGEST_WITHOUT_RECORDS_BYTES + " are allowed");
-        }
-    }
-
-    private void answer(RequestContext context, AbstractRequest request, ApiHandler handler) {
-        var reply = new PendingResponse(this, connection, context, request);
-        try {
-            handler.handle(new ApiContext(context, access.get()), request, reply);
-        } catch (ApiException e) {                               // the handler refuses the request, and the response says why
-            log.debug("{} v{} from {} is refused: {}", context.header.apiKey(), context.apiVersion(), connection.id(),
-                    e.toString());
-            reply.fail(e);
-        } catch (RuntimeException e) {
-            log.error("{} v{} from {} failed", context.header.apiKey(), context.apiVersion(), connection.id(), e);
-            reply.fail(e);
-        } catch (OutOfMemoryError e) {
-            // A small request may need gigabytes, for example to decompress a batch. All of that can be collected by now, so this
-            // Error concerns only one request; the broker can continue.
-            log.error("{} v{} from {} needs more memory than there is", context.header.apiKey(), context.apiVersion(),
-                    connection.id(), e);
-            reply.fail(e);
         }
     }
 

@@ -1,26 +1,32 @@
 package minibroker.wire;
 
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.runtime.Pacer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Works through the partitions of a large request over several turns, because each of them may need the disk. The work stops when
  * the connection is closed: the memory of the request is used for others then. Loop thread only.
  */
-public final class PacedRequest {
+public final class PacedRequest<T> {
     /** A request with up to this many partitions is handled in one turn. */
     public static final int FEW_PARTITIONS = 16;
-    private static final Logger LOG = LoggerFactory.getLogger(PacedRequest.class);
 
+    private final Iterator<T> remaining;
+    private final Pacer pacer;
     private final Responder reply;
+    private final Consumer<T> action;
+    private final Runnable then;
     private boolean isStopped;
 
-    private PacedRequest(Responder reply) {
+    private PacedRequest(Iterator<T> remaining, Pacer pacer, Responder reply, Consumer<T> action, Runnable then) {
+        this.remaining = remaining;
+        this.pacer = pacer;
         this.reply = reply;
+        this.action = action;
+        this.then = then;
     }
 
     /** Calls {@code action} for each partition, and after that {@code then}. */
@@ -31,22 +37,25 @@ public final class PacedRequest {
             then.run();
             return;
         }
-        var request = new PacedRequest(reply);
+        var request = new PacedRequest<>(partitions.iterator(), newPacer.get(), reply, action, then);
         reply.whenGone(() -> request.isStopped = true);
-        var pacer = newPacer.get();
-        partitions.forEach(each -> pacer.run(() -> request.attempt(() -> action.accept(each))));
-        pacer.run(() -> request.attempt(then));
+        request.planStep();
     }
 
-    private void attempt(Runnable step) {
-        try {
-            if (!isStopped) {
-                step.run();
-            }
-        } catch (RuntimeException | OutOfMemoryError e) {       // in a later turn, it would stop the broker
-            isStopped = true;
-            LOG.error("a request with many partitions failed", e);
-            reply.close("its request has failed: " + e);
+    /** Each step plans the next one, so nothing is left in the pacer when the request fails. */
+    private void planStep() {
+        pacer.run(() -> reply.guard(this::step));
+    }
+
+    private void step() {
+        if (isStopped) {
+            return;
+        }
+        if (remaining.hasNext()) {
+            action.accept(remaining.next());
+            planStep();
+        } else {
+            then.run();
         }
     }
 }

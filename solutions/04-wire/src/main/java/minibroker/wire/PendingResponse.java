@@ -4,15 +4,12 @@ import minibroker.runtime.Connection;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Encodes the response to one request. If that fails, or the handler does, the client gets an error response. When the response
+ * Encodes the response to one request, or its error response if the {@link RequestGuard} has caught a failure. When the response
  * is sent, and what happens then, is the work of {@link Exchange}.
  */
 final class PendingResponse implements Responder {
-    private static final Logger log = LoggerFactory.getLogger(PendingResponse.class);
     static final Runnable NOTHING = () -> {};
 
     private final ClientConnection client;
@@ -38,13 +35,10 @@ final class PendingResponse implements Responder {
     public void reply(AbstractResponse response, Runnable whenSent) {
         ResponseFrame frame;
         try {
-            // kafka-clients throws if the response sets a field that this version does not have. This is our bug, so we answer.
             frame = ResponseFrame.of(context, response, whenSent);
-        } catch (RuntimeException e) {
-            log.error("the response to {} v{} cannot be encoded", context.header.apiKey(), context.apiVersion(), e);
-            sendError(e);
-            whenSent.run();                                    // last: if it throws, the client has its answer
-            return;
+        } catch (RuntimeException | OutOfMemoryError e) {      // for example, it sets a field that this version does not have
+            whenSent.run();
+            throw e;
         }
         finished().send(frame);
     }
@@ -73,14 +67,11 @@ final class PendingResponse implements Responder {
         }
     }
 
-    /** Called when the handler has thrown {@code e}. If it had replied before, this does nothing. */
+    /** Called when the request has thrown {@code e}. If it had replied before, this does nothing. */
     void fail(Throwable e) {
-        if (!exchange.isAnswered()) {
-            sendError(e);
+        if (exchange.isAnswered()) {
+            return;
         }
-    }
-
-    private void sendError(Throwable e) {
         var error = request.getErrorResponse(0, e);
         if (error == null) {                                   // Produce with acks=0 has no response, so this is the only signal
             close("acks=0 and it failed: " + e.getMessage());

@@ -1,5 +1,7 @@
 package minibroker.wire;
 
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /**
@@ -24,8 +26,30 @@ public interface Responder {
     default void releaseRequest() {}
 
     /**
-     * Sets what to do if the connection is closed before the reply, for requests that may wait long. A reply after that has no
-     * effect.
+     * Sets what to do if the connection is closed before the reply, or the request fails. It is for requests that may wait long.
+     * A reply after that has no effect.
      */
     default void whenGone(Runnable forget) {}
+
+    /**
+     * Runs a step of this request: a timer, a later portion or a callback. If the step throws, the request ends with an error,
+     * and its further steps are skipped. Without this, the exception would stop the broker, or fail the request whose turn it is.
+     * A responder that wraps another one must pass this call on, until it reaches the {@link RequestGuard}.
+     */
+    default void guard(Runnable step) {
+        step.run();
+    }
+
+    /** Returns a callback that runs in the {@link #guard}. */
+    default <T> Consumer<T> guarded(Consumer<T> callback) {
+        return result -> guard(() -> callback.accept(result));
+    }
+
+    /** The same for a callback with two arguments. */
+    default <T, U> BiConsumer<T, U> guarded(BiConsumer<T, U> callback) {
+        return (first, second) -> guard(() -> callback.accept(first, second));
+    }
+
+    /** Adds an action for the case that a step throws before the reply, for example to cancel a timer. */
+    default void whenFailed(Consumer<Throwable> listener) {}
 }

@@ -1,6 +1,7 @@
 package minibroker.wire;
 
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /** Gives {@code watcher} a response, or null if the request ends without one, and the action that sends it. */
@@ -12,7 +13,16 @@ public record WatchedResponder(Responder client, BiConsumer<AbstractResponse, Ru
 
     @Override
     public void reply(AbstractResponse response, Runnable whenSent) {
-        watcher.accept(response, () -> client.reply(response, whenSent));
+        var isPassedOn = new boolean[1];
+        client.whenFailed(failure -> {                          // the response may hold files, and the watcher may throw
+            if (!isPassedOn[0]) {
+                whenSent.run();
+            }
+        });
+        watcher.accept(response, () -> {
+            isPassedOn[0] = true;
+            client.reply(response, whenSent);
+        });
     }
 
     @Override
@@ -33,5 +43,15 @@ public record WatchedResponder(Responder client, BiConsumer<AbstractResponse, Ru
     @Override
     public void whenGone(Runnable forget) {
         client.whenGone(forget);
+    }
+
+    @Override
+    public void guard(Runnable step) {
+        client.guard(step);
+    }
+
+    @Override
+    public void whenFailed(Consumer<Throwable> listener) {
+        client.whenFailed(listener);
     }
 }

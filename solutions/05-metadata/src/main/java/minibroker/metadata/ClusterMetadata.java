@@ -13,6 +13,7 @@ import minibroker.metadata.MetadataRecord.ConfigRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.RemoveTopicRecord;
 import minibroker.metadata.MetadataRecord.ResourceKind;
+import minibroker.runtime.StateChange;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -34,6 +35,8 @@ import org.apache.kafka.common.protocol.Errors;
  * {@code BrokerMetadataPublisher}.
  */
 public final class ClusterMetadata {
+    private record Undecided(Consumer<Runnable> guard, Function<MetadataImage, MetadataChange> decide) {}
+
     private final int nodeId;
     private final MetadataJournal journal;
     private final List<PartitionListener> partitionListeners = new ArrayList<>();
@@ -41,7 +44,7 @@ public final class ClusterMetadata {
     private final List<Runnable> imageListeners = new ArrayList<>();
     private final List<BiConsumer<PartitionRecord, PartitionRecord>> stepListeners = new ArrayList<>();
     private final List<Consumer<MetadataImage.Broker>> registrationListeners = new ArrayList<>();
-    private final ArrayDeque<Function<MetadataImage, MetadataChange>> undecided = new ArrayDeque<>();
+    private final ArrayDeque<Undecided> undecided = new ArrayDeque<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private BiFunction<MetadataImage, List<MetadataRecord>, List<MetadataRecord>> amendment = (before, records) -> records;
     private boolean started;
@@ -70,8 +73,8 @@ public final class ClusterMetadata {
      * that begins can first give up the leadership that an earlier process had.
      */
     public void catchUp(Runnable then) {
-        journal.onReplaced(this::replace);
-        journal.onCommitted(this::apply);
+        journal.onReplaced(snapshot -> StateChange.run("loading a snapshot of the metadata", () -> replace(snapshot)));
+        journal.onCommitted((record, offset) -> StateChange.run("replaying a record of the metadata", () -> apply(record)));
         journal.whenCaughtUp(then);
     }
 
@@ -124,7 +127,16 @@ public final class ClusterMetadata {
      * there are none. {@code decide} is called again with the new image if records of other brokers were committed first.
      */
     public void change(Function<MetadataImage, MetadataChange> decide) {
-        undecided.add(decide);
+        change(Runnable::run, decide);
+    }
+
+    /**
+     * The same for a request, whose failure must not hold up the other changes.
+     *
+     * @param guard runs the decision with its proposal, and later {@code whenCommitted}
+     */
+    public void change(Consumer<Runnable> guard, Function<MetadataImage, MetadataChange> decide) {
+        undecided.add(new Undecided(guard, decide));
         proposeNext();
     }
 
@@ -135,31 +147,39 @@ public final class ClusterMetadata {
 
     private void proposeNext() {
         while (!proposing && !undecided.isEmpty()) {
-            var decide = undecided.remove();
-            var change = decide.apply(image);
-            if (change.records().isEmpty()) {
-                change.whenCommitted().accept(Errors.NONE);
-            } else {
-                proposing = true;
-                var records = amendment.apply(image, change.records());
-                journal.propose(journal.epoch(), records, error -> answered(decide, change, error));
-            }
+            var next = undecided.remove();
+            next.guard().accept(() -> propose(next));
         }
     }
 
-    private void answered(Function<MetadataImage, MetadataChange> decide, MetadataChange change, Errors error) {
+    private void propose(Undecided next) {
+        var change = next.decide().apply(image);
+        if (change.records().isEmpty()) {
+            change.whenCommitted().accept(Errors.NONE);
+            return;
+        }
+        proposing = true;
+        try {
+            journal.propose(journal.epoch(), amendment.apply(image, change.records()), error -> answered(next, change, error));
+        } catch (RuntimeException | OutOfMemoryError e) {       // the records cannot be encoded, so nothing was proposed
+            proposing = false;
+            throw e;
+        }
+    }
+
+    private void answered(Undecided decided, MetadataChange change, Errors error) {
         proposing = false;
         if (error == Errors.INVALID_UPDATE_VERSION) {
-            undecided.addFirst(decide);
+            undecided.addFirst(decided);
         } else {
-            change.whenCommitted().accept(error);
+            decided.guard().accept(() -> change.whenCommitted().accept(error));
         }
         proposeNext();
     }
 
     // ---- committed records ----
 
-    private void apply(MetadataRecord record, long offset) {
+    private void apply(MetadataRecord record) {
         var before = image;
         image = before.with(record);
         imageChanged(before);

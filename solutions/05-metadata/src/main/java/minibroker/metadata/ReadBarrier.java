@@ -25,6 +25,7 @@ public final class ReadBarrier {
     private final EventLoop loop;
     private final Consumer<Runnable> round;
     private final Set<Waiter> waiting = new LinkedHashSet<>();
+    private final Set<Waiter> served = new LinkedHashSet<>();   // those of them that the running round will release
     private boolean isInRound;
 
     /** @param round usually {@link MetadataJournal#whenCurrent} */
@@ -46,13 +47,18 @@ public final class ReadBarrier {
         if (isInRound || waiting.isEmpty()) {
             return;
         }
+        served.addAll(waiting);
         isInRound = true;
-        var served = List.copyOf(waiting);
-        round.accept(() -> {
-            served.forEach(waiter -> waiter.release(Errors.NONE));
+        round.accept(this::endRound);
+    }
+
+    private void endRound() {
+        try {
+            List.copyOf(served).forEach(waiter -> waiter.release(Errors.NONE));
+        } finally {                                             // if a caller throws, the next round releases the others
             isInRound = false;
             beginRound();
-        });
+        }
     }
 
     private final class Waiter {
@@ -66,6 +72,7 @@ public final class ReadBarrier {
 
         void release(Errors error) {
             if (waiting.remove(this)) {
+                served.remove(this);                            // without a majority, a round can take hours
                 timeout.cancel();
                 then.accept(error);
             }

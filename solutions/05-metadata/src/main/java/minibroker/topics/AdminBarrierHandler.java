@@ -5,7 +5,6 @@ import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
-import minibroker.wire.WatchedResponder;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -16,8 +15,6 @@ import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.DeleteTopicsRequest;
 import org.apache.kafka.common.requests.ElectLeadersRequest;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds an admin request at a {@link ReadBarrier}, so that its handler sees every change that was confirmed before the request
@@ -26,7 +23,6 @@ import org.slf4j.LoggerFactory;
  * <p>Kafka forwards these requests to its controller instead. Loop thread only.
  */
 public record AdminBarrierHandler(ReadBarrier barrier, ApiHandler next) implements ApiHandler {
-    private static final Logger LOG = LoggerFactory.getLogger(AdminBarrierHandler.class);
 
     /** As long as a journal waits for a commit. */
     private static final int LONGEST_WAIT_MS = 10_000;
@@ -47,37 +43,22 @@ public record AdminBarrierHandler(ReadBarrier barrier, ApiHandler next) implemen
     @Override
     public void handle(ApiContext context, AbstractRequest request, Responder reply) {
         var timeoutMs = timeoutMs(request);
-        barrier.await(timeoutMs > 0 ? Math.min(timeoutMs, LONGEST_WAIT_MS) : LONGEST_WAIT_MS, error -> {
+        barrier.await(timeoutMs > 0 ? Math.min(timeoutMs, LONGEST_WAIT_MS) : LONGEST_WAIT_MS, reply.guarded(error -> {
             if (error == Errors.NONE) {
                 pass(context, request, reply);
             } else {
                 reply.reply(request.getErrorResponse(0, error.exception()));
             }
-        });
+        }));
     }
 
-    /** Answers an exception as the connection would, because in a later turn it would stop the broker. */
+    /** A refusal becomes a response here, so that the handlers around this one log and measure it, in whichever turn. */
     private void pass(ApiContext context, AbstractRequest request, Responder reply) {
-        var once = onlyFirstResponse(reply);
         try {
-            next.handle(context, request, once);
+            next.handle(context, request, reply);
         } catch (ApiException refusal) {
-            once.reply(request.getErrorResponse(0, refusal));
-        } catch (RuntimeException | OutOfMemoryError e) {
-            LOG.error("{} v{} from {} failed", request.apiKey(), request.version(), context.request().connectionId, e);
-            once.reply(request.getErrorResponse(0, e));
+            reply.reply(request.getErrorResponse(0, refusal));
         }
-    }
-
-    /** A handler that throws may have replied already, or have left a timer that will. */
-    private static Responder onlyFirstResponse(Responder reply) {
-        var isAnswered = new boolean[1];
-        return new WatchedResponder(reply, (response, send) -> {
-            if (!isAnswered[0]) {
-                isAnswered[0] = true;
-                send.run();
-            }
-        });
     }
 
     /** Returns how long the client waits, or 0 if the request doesn't say. */

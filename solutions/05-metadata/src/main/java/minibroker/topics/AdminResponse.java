@@ -18,8 +18,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiError;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The response to a request that changes metadata. Every item of the request, for example every topic, is accepted or rejected
@@ -34,7 +32,6 @@ public final class AdminResponse {
     public static final int NO_TIMEOUT = Integer.MAX_VALUE;
 
     private static final int ITEMS_PER_CHANGE = 100;
-    private static final Logger LOG = LoggerFactory.getLogger(AdminResponse.class);
 
     /**
      * Returns the records that carry out an item, or throws an {@link ApiException} or a {@link ConfigException}. Must not change
@@ -52,7 +49,8 @@ public final class AdminResponse {
     private final EventLoop loop;
     private final AbstractRequest request;
     private final Responder responder;
-    private final EventLoop.Timer timeout;
+    private final int timeoutMs;
+    private EventLoop.Timer timeout;                            // null before decide
     private boolean isAtomic;
     private boolean replied;
 
@@ -61,10 +59,7 @@ public final class AdminResponse {
         this.loop = loop;
         this.request = request;
         this.responder = responder;
-        this.timeout = loop.schedule(timeoutMs, this::timedOut);
-        if (timeoutMs <= 0) {
-            timedOut();                                         // then nothing is changed either, as in Kafka
-        }
+        this.timeoutMs = timeoutMs;
     }
 
     /** Commits all accepted items together, however many they are. Returns this object. */
@@ -73,18 +68,26 @@ public final class AdminResponse {
         return this;
     }
 
+    private void startTimeout() {
+        timeout = loop.schedule(timeoutMs, () -> responder.guard(this::timedOut));
+        responder.whenFailed(failure -> timeout.cancel());
+        if (timeoutMs <= 0) {
+            timedOut();                                         // then nothing is changed either, as in Kafka
+        }
+    }
+
     private void timedOut() {
         reply(request.getErrorResponse(0, Errors.REQUEST_TIMED_OUT.exception()));
     }
 
     /**
-     * Decides about all items as soon as the earlier changes are committed. That may be in the turn of another request, so an
-     * exception is answered here.
+     * Decides about all items as soon as the earlier changes are committed, which may be in the turn of another request.
      *
      * @param validateOnly true if the client only wants to know the results
      */
     public <T, R> void decide(ClusterMetadata metadata, Collection<T> items, boolean validateOnly, Decision<T> decision,
             Result<T, R> result, Function<List<R>, AbstractResponse> response) {
+        startTimeout();
         var itemsPerChange = isAtomic || validateOnly ? Integer.MAX_VALUE : ITEMS_PER_CHANGE;
         inPortions(List.copyOf(items), itemsPerChange, new ArrayList<R>(),
                 (portion, then) -> commit(metadata, portion, validateOnly, decision, result, then), response);
@@ -98,22 +101,18 @@ public final class AdminResponse {
             if (items.size() <= size) {
                 reply(response.apply(results));
             } else if (!replied) {
-                loop.submit(() -> inPortions(items.subList(size, items.size()), size, results, commit, response));
+                var rest = items.subList(size, items.size());
+                loop.submit(() -> responder.guard(() -> inPortions(rest, size, results, commit, response)));
             }
         });
     }
 
     private <T, R> void commit(ClusterMetadata metadata, List<T> items, boolean validateOnly, Decision<T> decision,
             Result<T, R> result, Consumer<List<R>> then) {
-        metadata.change(image -> {
+        metadata.change(responder::guard, image -> {
             var records = new ArrayList<MetadataRecord>();
             var results = new ArrayList<Function<Errors, R>>();
-            try {
-                decide(image, replied ? List.of() : items, decision, result, records, results);
-            } catch (RuntimeException e) {
-                LOG.error("cannot process {}", request, e);
-                reply(request.getErrorResponse(0, e));
-            }
+            decide(image, replied ? List.of() : items, decision, result, records, results);
             return new MetadataChange(validateOnly || replied ? List.of() : records,
                     error -> then.accept(results.stream().map(each -> each.apply(error)).toList()));
         });

@@ -1,6 +1,7 @@
 package minibroker.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,22 @@ class ReadBarrierTest {
 
         assertThat(results).containsExactly(Errors.REQUEST_TIMED_OUT, Errors.REQUEST_TIMED_OUT);
         assertThat(rounds).hasSize(1);
+    }
+
+    @Test
+    @DisplayName("ends its round even if a caller throws, and releases the others with the next one")
+    void endsItsRound() {
+        inLoop(() -> {
+            barrier.await(1_000, error -> {
+                throw new IllegalStateException("a bug of the caller");
+            });
+            barrier.await(1_000, results::add);
+        });
+
+        inLoop(() -> assertThatIllegalStateException().isThrownBy(rounds.get(0)::run));
+        inLoop(rounds.get(1));
+
+        assertThat(results).containsExactly(Errors.NONE);
     }
 
     private void inLoop(Runnable event) {

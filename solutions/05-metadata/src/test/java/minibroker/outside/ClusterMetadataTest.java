@@ -1,6 +1,7 @@
 package minibroker.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import minibroker.metadata.MetadataRecord.ResourceKind;
 import minibroker.metadata.MetadataRecord.TopicRecord;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.PartitionListener;
+import minibroker.runtime.StateChange;
+import minibroker.wire.RequestGuard;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -159,6 +162,37 @@ class ClusterMetadataTest {
 
         assertThat(heard).containsExactly("created KAFKA_STORAGE_ERROR", "created NONE");
         assertThat(metadata.image().topic("readings")).isPresent();
+    }
+
+    @Test
+    @DisplayName("a change that throws before it is proposed holds up no other one")
+    void failedChangesHoldUpNothing() {
+        metadata.start();
+        metadata.amendWith((image, records) -> {
+            if (records.contains(new TopicRecord("alarms", ALARMS))) {
+                throw new OutOfMemoryError("planted by the test");
+            }
+            return records;
+        });
+        createReadingsUnlessThere();
+        metadata.change(step -> RequestGuard.attempt(step, failure -> heard.add("failed")),
+                image -> new MetadataChange(List.of(new TopicRecord("alarms", ALARMS)), error -> heard.add("created alarms")));
+        createReadingsUnlessThere();
+
+        journal.commit();
+
+        assertThat(heard).containsExactly("created NONE", "failed", "was there");
+    }
+
+    @Test
+    @DisplayName("a failure in the replay stops the broker")
+    void failedReplay() {
+        metadata.start();
+        metadata.addImageListener(() -> {
+            throw new IllegalStateException("planted by the test");
+        });
+
+        assertThatThrownBy(() -> commit(new TopicRecord("readings", READINGS))).isInstanceOf(StateChange.Incomplete.class);
     }
 
     private void createReadingsUnlessThere() {

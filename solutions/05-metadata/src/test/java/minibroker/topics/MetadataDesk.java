@@ -18,6 +18,8 @@ import minibroker.simulator.Simulation;
 import minibroker.wire.Access;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.RequestGuard;
+import minibroker.wire.Responder;
 import minibroker.wire.testkit.CapturedResponse;
 import minibroker.wire.testkit.TestApiContext;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -103,12 +105,40 @@ final class MetadataDesk {
     Reply send(ApiHandler handler, AbstractRequest request) {
         var kept = new CapturedResponse();
         var received = AbstractRequest.parseRequest(request.apiKey(), request.version(), request.serialize()).request;
-        handler.handle(contextOf(request), received, kept);
+        handler.handle(contextOf(request), received, new Guarded(received, kept));
         return new Reply(request, kept);
     }
 
     ApiContext contextOf(AbstractRequest request) {
         return TestApiContext.of(request.apiKey(), request.version(), "PLAINTEXT", access);
+    }
+
+    /** Answers a step that throws with an error, as a connection does. */
+    private record Guarded(AbstractRequest request, CapturedResponse kept) implements Responder {
+        @Override
+        public void guard(Runnable step) {
+            RequestGuard.attempt(step, failure -> kept.reply(request.getErrorResponse(0, failure)));
+        }
+
+        @Override
+        public void reply(AbstractResponse response) {
+            kept.reply(response);
+        }
+
+        @Override
+        public void reply(AbstractResponse response, Runnable whenSent) {
+            kept.reply(response, whenSent);
+        }
+
+        @Override
+        public void noReply() {
+            kept.noReply();
+        }
+
+        @Override
+        public void close(String why) {
+            kept.close(why);
+        }
     }
 
     /** The answer that {@code kept} keeps, as the client reads it: through bytes. */

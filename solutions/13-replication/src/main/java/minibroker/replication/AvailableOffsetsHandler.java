@@ -1,7 +1,6 @@
 package minibroker.replication;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -9,11 +8,11 @@ import minibroker.metadata.MetadataImage;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
+import minibroker.wire.WatchedResponder;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 
@@ -45,7 +44,7 @@ public final class AvailableOffsetsHandler implements ApiHandler {
     public void handle(ApiContext context, AbstractRequest body, Responder responder) {
         var request = (ListOffsetsRequest) body;
         var isConsumer = request.replicaId() == ListOffsetsRequest.CONSUMER_REPLICA_ID;
-        listOffsets.handle(context, body, isConsumer ? new Checked(request, responder) : responder);
+        listOffsets.handle(context, body, isConsumer ? checked(request, responder) : responder);
     }
 
     /** Returns the leader epoch of a partition, or empty if it is unknown or this broker is behind its earlier leaders. */
@@ -77,46 +76,20 @@ public final class AvailableOffsetsHandler implements ApiHandler {
         return timestamp == ListOffsetsRequest.LATEST_TIMESTAMP || isLookUp && foundOffset == ListOffsetsResponse.UNKNOWN_OFFSET;
     }
 
-    /** Checks the response before it is sent. */
-    private final class Checked implements Responder {
-        private final ListOffsetsRequest request;
-        private final Responder responder;
-        private final Map<TopicPartition, Integer> epochsAtArrival = new LinkedHashMap<>();
-
-        Checked(ListOffsetsRequest request, Responder responder) {
-            this.request = request;
-            this.responder = responder;
-            request.topics().forEach(topic -> topic.partitions().forEach(asked -> {
-                var partition = new TopicPartition(topic.name(), asked.partitionIndex());
-                epochUnlessBehind(partition).ifPresent(epoch -> epochsAtArrival.put(partition, epoch));
-            }));
-        }
-
-        /** A large request takes several turns, and the offset may have been read in any of them. */
-        private boolean wasAlwaysAvailable(TopicPartition partition) {
-            return epochUnlessBehind(partition).filter(epoch -> epoch.equals(epochsAtArrival.get(partition))).isPresent();
-        }
-
-        @Override
-        public void reply(AbstractResponse response) {
-            check(request, (ListOffsetsResponse) response, this::wasAlwaysAvailable);
-            responder.reply(response);
-        }
-
-        @Override
-        public void reply(AbstractResponse response, Runnable whenSent) {
-            check(request, (ListOffsetsResponse) response, this::wasAlwaysAvailable);
-            responder.reply(response, whenSent);
-        }
-
-        @Override
-        public void noReply() {
-            responder.noReply();
-        }
-
-        @Override
-        public void close(String why) {
-            responder.close(why);
-        }
+    /** Returns a responder that checks the response. A large request takes several turns, and any of them may read an offset. */
+    private Responder checked(ListOffsetsRequest request, Responder responder) {
+        var epochsAtArrival = new LinkedHashMap<TopicPartition, Integer>();
+        request.topics().forEach(topic -> topic.partitions().forEach(asked -> {
+            var partition = new TopicPartition(topic.name(), asked.partitionIndex());
+            epochUnlessBehind(partition).ifPresent(epoch -> epochsAtArrival.put(partition, epoch));
+        }));
+        Predicate<TopicPartition> wasAlwaysAvailable = partition ->
+                epochUnlessBehind(partition).filter(epoch -> epoch.equals(epochsAtArrival.get(partition))).isPresent();
+        return new WatchedResponder(responder, (response, send) -> {
+            if (response != null) {
+                check(request, (ListOffsetsResponse) response, wasAlwaysAvailable);
+            }
+            send.run();
+        });
     }
 }

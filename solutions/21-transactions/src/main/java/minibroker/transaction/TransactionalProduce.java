@@ -108,15 +108,12 @@ public final class TransactionalProduce implements AppendGate {
         var first = batches.values().iterator().next();
         var producer = new TransactionalProducer(request.transactionalId(), first.producerId(), first.producerEpoch());
         reply.whenGone(batches::clear);                                        // their memory belongs to the connection
-        verification.verify(producer, batches.keySet(), ProduceRequest.isTransactionV2Requested(request.version()), errors -> {
-            try {
-                if (!batches.isEmpty()) {
-                    answerFor(new Verified(producer, request.version(), errors), produce);
-                }
-            } catch (RuntimeException | OutOfMemoryError e) {                  // in a later turn, it would stop the broker
-                reply.close("a transactional Produce request has failed: " + e);
+        var adds = ProduceRequest.isTransactionV2Requested(request.version());
+        verification.verify(producer, batches.keySet(), adds, reply.guarded(errors -> {
+            if (!batches.isEmpty()) {
+                answerFor(new Verified(producer, request.version(), errors), produce);
             }
-        });
+        }));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.ErrorCounts;
 import minibroker.wire.Responder;
 import minibroker.wire.WatchedResponder;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -25,7 +26,7 @@ public record DenialHandler(ApiHandler next) implements ApiHandler {
         try {
             next.handle(context, request, new WatchedResponder(reply, (response, send) -> {
                 log(caller, request, () -> response == null
-                        || response.errorCounts().keySet().stream().anyMatch(REFUSALS::contains));
+                        || ErrorCounts.of(response).keySet().stream().anyMatch(REFUSALS::contains));
                 send.run();
             }));
         } catch (AuthorizationException e) {                    // the connection turns it into a response

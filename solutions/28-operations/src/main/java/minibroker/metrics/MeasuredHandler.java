@@ -3,6 +3,7 @@ package minibroker.metrics;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.metrics.RequestMetrics.Part;
@@ -10,6 +11,7 @@ import minibroker.metrics.TopicMetrics.Kind;
 import minibroker.runtime.Environment;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.ErrorCounts;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.Uuid;
@@ -82,12 +84,8 @@ public final class MeasuredHandler implements ApiHandler {
         if (request instanceof ProduceRequest produce) {
             countProduce(produce);
         }
-        try {
-            handler.handle(context, request, measured);
-        } catch (RuntimeException e) {
-            ofApi.countError(Errors.forException(e), 1, nowNanos());
-            throw e;
-        }
+        reply.whenFailed(failure -> ofApi.countError(Errors.forException(failure), 1, nowNanos()));
+        handler.handle(context, request, measured);
         measured.handlerReturned();
     }
 
@@ -162,33 +160,38 @@ public final class MeasuredHandler implements ApiHandler {
             reply(response, () -> {});
         }
 
+        /** Counts after the reply, so that a failure in counting is only logged, and cannot prevent the response. */
         @Override
         public void reply(AbstractResponse response, Runnable whenSent) {
             answered();
-            response.errorCounts().forEach((error, count) -> ofApi.countError(error, count, answeredNanos));
+            client.reply(response, () -> {
+                whenSent.run();
+                ended(nowNanos());
+            });
+            client.guard(() -> count(response));
+        }
+
+        private void count(AbstractResponse response) {
+            ErrorCounts.of(response).forEach((error, count) -> ofApi.countError(error, count, answeredNanos));
             if (response instanceof FetchResponse fetched) {
                 countFetch(fetched, times.contains(shared.followers()));
             } else if (response instanceof ProduceResponse produced) {
                 countFailures(produced);
             }
-            client.reply(response, () -> {
-                ended(nowNanos());
-                whenSent.run();
-            });
         }
 
         @Override
         public void noReply() {
             answered();
-            ended(answeredNanos);
             client.noReply();
+            client.guard(() -> ended(answeredNanos));
         }
 
         @Override
         public void close(String why) {
             answered();
-            ended(answeredNanos);
             client.close(why);
+            client.guard(() -> ended(answeredNanos));
         }
 
         @Override
@@ -199,6 +202,16 @@ public final class MeasuredHandler implements ApiHandler {
         @Override
         public void whenGone(Runnable forget) {
             client.whenGone(forget);
+        }
+
+        @Override
+        public void guard(Runnable step) {
+            client.guard(step);
+        }
+
+        @Override
+        public void whenFailed(Consumer<Throwable> listener) {
+            client.whenFailed(listener);
         }
 
         private void handlerReturned() {

@@ -1,0 +1,189 @@
+package minibroker.wire;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import minibroker.runtime.Connection;
+import minibroker.runtime.HeapReserve;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a request's failure its own. The handler runs in this guard, and so does each timer, portion and callback that continues
+ * the request; see {@link Responder#guard}.
+ *
+ * <pre>
+ *   a step throws ──▶ log it ──▶ free what the request holds ──▶ error response ──▶ if that throws, too: close the connection
+ * </pre>
+ *
+ * <p><b>Invariant:</b> after a failure, no further step of the request runs, and no further response is sent. An {@code Error}
+ * other than {@link OutOfMemoryError} is not caught, so it stops the broker. Loop thread only.
+ */
+public final class RequestGuard implements Responder {
+    /** The connection's logger, because the learner's project turns on only that one. */
+    private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+    /** A request with more bytes or steps may fill the heap, so it must leave the {@link HeapReserve} free while it waits. */
+    private static final int FEW_BYTES = 64 << 10;
+    private static final int FEW_STEPS = 32;
+
+    private final Connection connection;
+    private final RequestContext context;
+    private final PendingResponse client;
+    private final List<Consumer<Throwable>> whenFailed = new ArrayList<>();
+    private Runnable whenGone = PendingResponse.NOTHING;
+    private int uncheckedSteps = FEW_STEPS;
+    private boolean isFirstTurn = true;
+    private boolean hasNoRoomForAnError;                        // an error response is about as large as its request
+    private boolean isAnswered;
+    private boolean hasFailed;
+
+    RequestGuard(Connection connection, RequestContext context, PendingResponse client) {
+        this.connection = connection;
+        this.context = context;
+        this.client = client;
+    }
+
+    /**
+     * Runs {@code step}, and passes on what it throws if the broker can survive that. A lack of memory is such a failure, because
+     * what a request has allocated can be collected once it has ended.
+     */
+    public static void attempt(Runnable step, Consumer<Throwable> onFailure) {
+        try {
+            step.run();
+        } catch (RuntimeException | OutOfMemoryError e) {
+            onFailure.accept(e);
+        }
+    }
+
+    /** Runs the first step of the request, which calls its handler. */
+    void begin(int frameBytes, Runnable handler) {
+        if (frameBytes > FEW_BYTES && !isProduce()) {           // records are not on the heap
+            uncheckedSteps = 0;
+            checkHeap();                                        // parsing may have filled it
+        }
+        guard(handler);
+        isFirstTurn = false;
+    }
+
+    @Override
+    public void guard(Runnable step) {
+        if (!hasFailed) {
+            attempt(step, this::fail);
+        }
+        if (uncheckedSteps > 0) {
+            uncheckedSteps--;
+        } else if (!isAnswered && !hasFailed) {
+            checkHeap();
+        }
+    }
+
+    private void checkHeap() {
+        attempt(HeapReserve::require, failure -> {
+            hasNoRoomForAnError = true;
+            fail(failure);
+        });
+    }
+
+    /** With a full heap, this method can throw, too. The step around it then calls it again, when more memory is free. */
+    private void fail(Throwable failure) {
+        log(failure);
+        if (isAnswered) {
+            return;
+        }
+        hasFailed = true;
+        forget();
+        while (!whenFailed.isEmpty()) {
+            attempt(() -> whenFailed.remove(0).accept(failure), this::log);
+        }
+        attempt(() -> tellClient(failure), second -> {
+            log(second);
+            connection.close("its request has failed, and so has the error response");
+        });
+        isAnswered = true;
+    }
+
+    private void tellClient(Throwable failure) {
+        var mayHaveWritten = isProduce() && !isFirstTurn;       // its producer retries only after a closed connection
+        if (mayHaveWritten || hasNoRoomForAnError) {
+            client.close("its request has failed: " + failure);
+        } else {
+            client.fail(failure);
+        }
+    }
+
+    private boolean isProduce() {
+        return context.header.apiKey() == ApiKeys.PRODUCE;
+    }
+
+    private void log(Throwable failure) {
+        attempt(() -> {
+            var api = context.header.apiKey();
+            if (failure instanceof ApiException) {              // the handler refuses the request, and the response says why
+                LOG.debug("{} v{} from {} is refused: {}", api, context.apiVersion(), connection.id(), failure.toString());
+            } else if (connection.mayLog(failure)) {
+                LOG.error("{} v{} from {} failed", api, context.apiVersion(), connection.id(), failure);
+            }
+        }, noMemoryForTheLog -> {});
+    }
+
+    @Override
+    public void reply(AbstractResponse response) {
+        reply(response, PendingResponse.NOTHING);
+    }
+
+    @Override
+    public void reply(AbstractResponse response, Runnable whenSent) {
+        Runnable release = () -> attempt(whenSent, this::log);
+        if (hasFailed) {
+            release.run();
+        } else {
+            guard(() -> answer(() -> client.reply(response, release)));
+        }
+    }
+
+    @Override
+    public void noReply() {
+        answer(client::noReply);
+    }
+
+    @Override
+    public void close(String why) {
+        answer(() -> client.close(why));
+    }
+
+    private void answer(Runnable send) {
+        if (!hasFailed) {
+            send.run();
+            isAnswered = true;
+        }
+    }
+
+    @Override
+    public void releaseRequest() {
+        client.releaseRequest();
+    }
+
+    @Override
+    public void whenGone(Runnable forget) {
+        whenGone = forget;
+        client.whenGone(this::forget);
+        if (hasFailed) {
+            forget();
+        }
+    }
+
+    private void forget() {
+        var once = whenGone;
+        whenGone = PendingResponse.NOTHING;
+        attempt(once, this::log);
+    }
+
+    @Override
+    public void whenFailed(Consumer<Throwable> listener) {
+        whenFailed.add(listener);
+    }
+}
