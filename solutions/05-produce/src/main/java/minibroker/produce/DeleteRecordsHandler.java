@@ -74,10 +74,10 @@ public final class DeleteRecordsHandler implements ApiHandler {
     private void awaitReplicas(TopicPartition partition, DeleteRecordsPartitionResult result, Pending pending) {
         pending.open++;
         var id = image.get().partition(partition.topic(), partition.partition()).orElseThrow();
-        gate.await(id, result.lowWatermark(), pending.timeoutMs, error -> {
+        gate.await(id, result.lowWatermark(), pending.timeoutMs, pending.reply.guarded(error -> {
             result.setErrorCode(error.code());
             pending.done();
-        });
+        }));
     }
 
     /** If a partition is listed twice, the last entry is used, as in Kafka. */

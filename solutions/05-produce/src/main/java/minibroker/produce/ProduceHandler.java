@@ -73,7 +73,7 @@ public final class ProduceHandler implements PacedHandler {
             } else {
                 leader.append(new TopicIdPartition(topic.get().id(), partition.partition(), topic.get().name()),
                         bytesOf(batch.getValue()), AppendOrigin.CLIENT, request.acks(), request.timeout(),
-                        baseOffset -> responder.written(), result -> results.add(partition, result));
+                        baseOffset -> responder.written(), client.guarded(result -> results.add(partition, result)));
             }
         };
         if (request.acks() == 0) {                                      // the producer may close its connection without waiting

@@ -146,7 +146,7 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
         if (!mayWait(request, keys.size())) {
             answerNow(context, fetch, request.maxWait());
         } else if (keys.size() <= PacedRequest.FEW_PARTITIONS) {
-            purgatory.completeOrWait(fetch, keys, request.maxWait());
+            purgatory.completeOrWait(new GuardedWaiting(fetch, reply), keys, request.maxWait());
         } else {
             var minBytes = Math.min(request.minBytes(), maxBytes(request));
             wide.completeOrWait(fetch, asked, each -> readAlone(request, each), minBytes, request.maxWait(), reply);

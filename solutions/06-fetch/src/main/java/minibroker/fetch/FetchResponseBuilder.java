@@ -37,8 +37,17 @@ final class FetchResponseBuilder {
         this.image = image;
     }
 
-    /** @param readings one for each requested partition, in the same order */
+    /** @param readings one for each requested partition, in the same order. They are released if this method throws */
     FetchResponse build(List<Reading> readings) {
+        try {
+            return responseWith(readings);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            readings.forEach(Reading::release);
+            throw e;
+        }
+    }
+
+    private FetchResponse responseWith(List<Reading> readings) {
         var data = new FetchResponseData();
         for (int i = 0; i < asked.size(); i++) {
             topicAnswer(data, asked.get(i).topic()).partitions().add(partitionAnswer(asked.get(i), readings.get(i), data));

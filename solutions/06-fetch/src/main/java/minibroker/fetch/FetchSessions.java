@@ -116,7 +116,7 @@ final class FetchSessions {
             fetchInSession.apply(Stream.concat(session.active().stream(), unknown.stream()).toList()).expire();
             return;
         }
-        var request = new WaitingRequest(session, fetchInSession, reply);
+        var request = new GuardedWaiting(new WaitingRequest(session, fetchInSession, reply), reply);
         purgatory.completeOrWait(request, List.of(session), areWaitsShort() ? Math.min(maxWaitMs, SHORT_WAIT_MS) : maxWaitMs);
     }
 

@@ -54,7 +54,7 @@ final class WideFetches {
      */
     void completeOrWait(PendingFetch fetch, List<Asked> asked, Function<Asked, Reading> readOne, int minBytes, long maxWaitMs,
             Responder reply) {
-        var held = new Held(fetch, asked, readOne, minBytes);
+        var held = new Held(fetch, asked, readOne, minBytes, reply);
         heldPartitions += asked.size();
         reply.whenGone(held::end);
         held.paced(() -> held.begin(maxWaitMs));
@@ -65,16 +65,18 @@ final class WideFetches {
         private final PendingFetch fetch;
         private final List<Asked> asked;
         private final Function<Asked, Reading> readOne;
+        private final Responder reply;
         private final Map<TopicIdPartition, Asked> readable = new LinkedHashMap<>();
         private final Map<TopicIdPartition, Integer> availableBytes = new LinkedHashMap<>();       // unless there are none
         private long missingBytes;
         private Runnable leavePurgatory = () -> {};
         private boolean hasEnded;
 
-        Held(PendingFetch fetch, List<Asked> asked, Function<Asked, Reading> readOne, int minBytes) {
+        Held(PendingFetch fetch, List<Asked> asked, Function<Asked, Reading> readOne, int minBytes, Responder reply) {
             this.fetch = fetch;
             this.asked = asked;
             this.readOne = readOne;
+            this.reply = reply;
             this.missingBytes = minBytes;
         }
 
@@ -87,7 +89,7 @@ final class WideFetches {
             if (missingBytes > 1) {                             // otherwise, the attempt has shown that there are no bytes
                 readable.keySet().forEach(this::recount);
             }
-            purgatory.completeOrWait(this, readable.keySet(), maxWaitMs);
+            purgatory.completeOrWait(new GuardedWaiting(this, reply), readable.keySet(), maxWaitMs);
         }
 
         @Override
@@ -128,7 +130,7 @@ final class WideFetches {
         void paced(Runnable step) {
             pacer.run(() -> {
                 if (!hasEnded) {
-                    step.run();
+                    reply.guard(step);
                 }
             });
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import minibroker.group.GroupMetadata.State;
 import minibroker.wire.ApiContext;
+import minibroker.wire.PacedRequest;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
@@ -115,15 +116,12 @@ public final class GroupAdminHandler {
         if (groupIds.isEmpty()) {
             reply.reply(new DeleteGroupsResponse(response));
         }
-        var pacer = groups.newPacer();
-        for (var groupId : groupIds) {
-            pacer.run(() -> delete(context, groupId, error -> {
-                response.results().add(new DeletableGroupResult().setGroupId(groupId).setErrorCode(error.code()));
-                if (response.results().size() == groupIds.size()) {
-                    reply.reply(new DeleteGroupsResponse(response));
-                }
-            }));
-        }
+        PacedRequest.forEach(groupIds, groups::newPacer, reply, groupId -> delete(context, groupId, reply.guarded(error -> {
+            response.results().add(new DeletableGroupResult().setGroupId(groupId).setErrorCode(error.code()));
+            if (response.results().size() == groupIds.size()) {
+                reply.reply(new DeleteGroupsResponse(response));
+            }
+        })), () -> {});
     }
 
     private void delete(ApiContext context, String groupId, Consumer<Errors> then) {

@@ -73,7 +73,7 @@ public final class MembershipHandler {
             return;
         }
         group.get().join(member(context, request), JoinGroupRequest.requiresKnownMemberId(context.apiVersion()),
-                request.reason(), answer -> reply.reply(joined(context, answer)));
+                request.reason(), reply.guarded(answer -> reply.reply(joined(context, answer))));
     }
 
     /** Returns why a JoinGroup request is refused, whatever the group is like. */
@@ -142,7 +142,7 @@ public final class MembershipHandler {
         var assignments = new LinkedHashMap<String, ByteBuffer>();
         request.assignments().forEach(each -> assignments.put(each.memberId(), ByteBuffer.wrap(each.assignment())));
         group.get().sync(request.memberId(), request.groupInstanceId(), request.generationId(), assignments,
-                answer -> reply.reply(new SyncGroupResponse(synced(answer))));
+                reply.guarded(answer -> reply.reply(new SyncGroupResponse(synced(answer)))));
     }
 
     /**
@@ -195,8 +195,8 @@ public final class MembershipHandler {
         var errors = group.map(known -> known.leave(asked)).orElse(Collections.nCopies(asked.size(), Errors.UNKNOWN_MEMBER_ID));
         var members = IntStream.range(0, asked.size()).mapToObj(i -> new MemberResponse().setMemberId(asked.get(i).memberId())
                 .setGroupInstanceId(asked.get(i).groupInstanceId()).setErrorCode(errors.get(i).code())).toList();
-        Consumer<Errors> answer = outcome -> reply.reply(
-                new LeaveGroupResponse(outcome == Errors.NONE ? members : List.of(), outcome, 0, context.apiVersion()));
+        Consumer<Errors> answer = reply.guarded(outcome -> reply.reply(
+                new LeaveGroupResponse(outcome == Errors.NONE ? members : List.of(), outcome, 0, context.apiVersion())));
         group.ifPresentOrElse(known -> known.whenSaved(answer), () -> answer.accept(error));
     }
 }

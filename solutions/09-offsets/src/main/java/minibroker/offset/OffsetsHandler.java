@@ -87,10 +87,10 @@ public final class OffsetsHandler {
                 }
             }
         }
-        commit(context, request, accepted, error -> {
+        commit(context, request, accepted, reply.guarded(error -> {
             accepted.keySet().forEach(each -> answer.addPartition(each.topicId(), each.topic(), each.partition(), error));
             reply.reply(answer.build());
-        });
+        }));
     }
 
     /** Returns {@code NONE} if the client may commit an offset with this metadata for the partition. */
@@ -253,10 +253,10 @@ public final class OffsetsHandler {
             reply.reply(answer.build());
             return;
         }
-        offsets.deleteOffsets(request.groupId(), accepted::contains, outcome -> {
+        offsets.deleteOffsets(request.groupId(), accepted::contains, reply.guarded(outcome -> {
             accepted.forEach(partition -> answer.addPartition(partition.topic(), partition.partition(), outcome));
             reply.reply(answer.build());
-        });
+        }));
     }
 
     private Errors deleteError(ApiContext context, Predicate<String> subscribed, String topic, int partition) {

@@ -40,8 +40,8 @@ final class DescribeQuorumHandler implements ApiHandler {
             reply.reply(new DescribeQuorumResponse(DescribeQuorumResponse.singletonResponse(
                     LocalJournal.PARTITION.topicPartition(), describe(node.leader()), nodes)));
         } else if (forwards && node.state().leaderId() >= 0) {
-            node.requests().forward(node.state().leaderId(), (DescribeQuorumRequest) request, response ->
-                    reply.reply(response != null ? response : notLeader(request)));
+            node.requests().forward(node.state().leaderId(), (DescribeQuorumRequest) request,
+                    reply.guarded(response -> reply.reply(response != null ? response : notLeader(request))));
         } else {
             reply.reply(notLeader(request));
         }

@@ -102,10 +102,10 @@ final class QuorumHandler {
         var asked = data.topics().get(0).partitions().get(0);
         var question = new Vote.Request(asked.replicaId(), asked.replicaEpoch(),
                 new OffsetAndEpoch(asked.lastOffset(), asked.lastOffsetEpoch()), asked.preVote());
-        node.vote(question, answer -> reply.reply(new VoteResponse(new VoteResponseData().setTopics(List.of(
+        node.vote(question, reply.guarded(answer -> reply.reply(new VoteResponse(new VoteResponseData().setTopics(List.of(
                 new VoteResponseData.TopicData().setTopicName(LocalJournal.PARTITION.topic()).setPartitions(List.of(
                         withMemory(new VoteResponseData.PartitionData()).setLeaderEpoch(answer.epoch())
-                                .setLeaderId(answer.leaderId()).setVoteGranted(answer.granted()))))))));
+                                .setLeaderId(answer.leaderId()).setVoteGranted(answer.granted())))))))));
     }
 
     private VoteResponseData.PartitionData withMemory(VoteResponseData.PartitionData answer) {
@@ -150,7 +150,8 @@ final class QuorumHandler {
             waiting.remove(position.followerId());
             Optional.ofNullable(node.leader()).ifPresent(leader -> leader.disconnected(position.followerId()));
         });
-        node.fetch(position, data.maxWaitMs(), answer -> answer(answer, position, asked.partitionMaxBytes(), reply));
+        node.fetch(position, data.maxWaitMs(),
+                reply.guarded(answer -> answer(answer, position, asked.partitionMaxBytes(), reply)));
     }
 
     private void answer(FetchAnswer answer, FetchPosition position, int maxBytes, Responder reply) {

@@ -42,8 +42,8 @@ public final class InitProducerIdHandler implements ApiHandler {
         if (error != Errors.NONE) {
             reply.reply(answer(error, NO_ID, NO_EPOCH));
         } else {
-            ids.next((failed, id) -> reply.reply(failed == Errors.NONE ? answer(Errors.NONE, id, FIRST_EPOCH)
-                    : answer(Errors.COORDINATOR_LOAD_IN_PROGRESS, NO_ID, NO_EPOCH)));    // all clients retry this one
+            ids.next(reply.guarded((failed, id) -> reply.reply(failed == Errors.NONE ? answer(Errors.NONE, id, FIRST_EPOCH)
+                    : answer(Errors.COORDINATOR_LOAD_IN_PROGRESS, NO_ID, NO_EPOCH))));   // all clients retry this one
         }
     }
 

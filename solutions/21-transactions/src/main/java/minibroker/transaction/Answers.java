@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import minibroker.wire.Responder;
 
 /** Collects the answers to several questions, each of which may be answered immediately or later. */
 public final class Answers {
@@ -24,5 +25,12 @@ public final class Answers {
                 then.accept(answers);
             }
         }));
+    }
+
+    /** The same for a request. Each question and each answer is a step of it, so a long list stops before it fills the heap. */
+    public static <Q, A> void collect(Responder reply, Collection<Q> questions, BiConsumer<Q, Consumer<A>> ask,
+            Consumer<Map<Q, A>> then) {
+        Answers.<Q, A>collect(questions, (question, answer) -> reply.guard(() -> ask.accept(question, reply.guarded(answer))),
+                then);
     }
 }

@@ -59,18 +59,25 @@ public final class MarkerWriter implements ApiHandler {
             reply.reply(body.getErrorResponse(0, Errors.CLUSTER_AUTHORIZATION_FAILED.exception()));
             return;
         }
-        Answers.collect(((WriteTxnMarkersRequest) body).markers(), this::write, byMarker -> {
-            var byProducer = new LinkedHashMap<Long, Map<TopicPartition, Errors>>();
-            byMarker.forEach((marker, errors) ->
-                    byProducer.computeIfAbsent(marker.producerId(), id -> new LinkedHashMap<>()).putAll(errors));
-            reply.reply(new WriteTxnMarkersResponse(byProducer));
-        });
+        Answers.<TxnMarkerEntry, Map<TopicPartition, Errors>>collect(reply, ((WriteTxnMarkersRequest) body).markers(),
+                (marker, then) -> write(marker, reply::guard, then), byMarker -> reply.reply(response(byMarker)));
+    }
+
+    private static WriteTxnMarkersResponse response(Map<TxnMarkerEntry, Map<TopicPartition, Errors>> byMarker) {
+        var byProducer = new LinkedHashMap<Long, Map<TopicPartition, Errors>>();
+        byMarker.forEach((marker, errors) ->
+                byProducer.computeIfAbsent(marker.producerId(), id -> new LinkedHashMap<>()).putAll(errors));
+        return new WriteTxnMarkersResponse(byProducer);
     }
 
     /** Calls {@code then} when the marker is committed, or has failed, in each of its partitions. */
     void write(TxnMarkerEntry marker, Consumer<Map<TopicPartition, Errors>> then) {
+        write(marker, Runnable::run, then);
+    }
+
+    private void write(TxnMarkerEntry marker, Consumer<Runnable> guard, Consumer<Map<TopicPartition, Errors>> then) {
         Answers.collect(marker.partitions(), (name, whenDone) -> image.get().partition(name.topic(), name.partition())
-                .ifPresentOrElse(partition -> pacer.run(() -> append(marker, partition, whenDone)),
+                .ifPresentOrElse(partition -> pacer.run(() -> guard.accept(() -> append(marker, partition, whenDone))),
                         () -> whenDone.accept(Errors.UNKNOWN_TOPIC_OR_PARTITION)), then);
     }
 

@@ -26,7 +26,8 @@ public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinat
 
     @Override
     public void handle(ApiContext context, AbstractRequest body, Responder reply) {
-        Answers.<String, Errors>collect(inDoubt(context, (OffsetFetchRequest) body), offsets::confirmCoordinator, errors -> {
+        var groupIds = inDoubt(context, (OffsetFetchRequest) body);
+        Answers.<String, Errors>collect(reply, groupIds, offsets::confirmCoordinator, errors -> {
             if (errors.values().stream().allMatch(Errors.NONE::equals)) {
                 next.handle(context, body, reply);
             } else {

@@ -71,10 +71,10 @@ public final class TransactionHandler {
                 idempotent.handle(context, body, reply);
                 return;
             }
-            coordinator.start(producer, request.transactionTimeoutMs(), (error, next) ->
+            coordinator.start(producer, request.transactionTimeoutMs(), reply.guarded((error, next) ->
                     reply.reply(new InitProducerIdResponse(new InitProducerIdResponseData()
                             .setErrorCode(inVersion(context, FIRST_INIT_VERSION_WITH_FENCED, error).code())
-                            .setProducerId(next.producerId()).setProducerEpoch(next.epoch()))));
+                            .setProducerId(next.producerId()).setProducerEpoch(next.epoch())))));
         };
     }
 
@@ -83,13 +83,13 @@ public final class TransactionHandler {
         var request = (AddPartitionsToTxnRequest) body;
         var data = new AddPartitionsToTxnResponseData();
         if (isFromProducer(context)) {
-            add(context, request.normalizeRequest().data().transactions().iterator().next(), result ->
+            add(context, request.normalizeRequest().data().transactions().iterator().next(), reply, result ->
                     reply.reply(new AddPartitionsToTxnResponse(data.setResultsByTopicV3AndBelow(result.topicResults()))));
         } else if (!context.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
             reject(body, Errors.CLUSTER_AUTHORIZATION_FAILED, reply);
         } else {
-            Answers.<AddPartitionsToTxnTransaction, AddPartitionsToTxnResult>collect(request.data().transactions(),
-                    (each, then) -> add(context, each, then), results -> {
+            Answers.<AddPartitionsToTxnTransaction, AddPartitionsToTxnResult>collect(reply, request.data().transactions(),
+                    (each, then) -> add(context, each, reply, then), results -> {
                         data.resultsByTransaction().addAll(results.values());
                         reply.reply(new AddPartitionsToTxnResponse(data));
                     });
@@ -101,7 +101,8 @@ public final class TransactionHandler {
     }
 
     /** Adds all partitions or none. */
-    private void add(ApiContext context, AddPartitionsToTxnTransaction asked, Consumer<AddPartitionsToTxnResult> then) {
+    private void add(ApiContext context, AddPartitionsToTxnTransaction asked, Responder reply,
+            Consumer<AddPartitionsToTxnResult> then) {
         var producer = new TransactionalProducer(asked.transactionalId(), asked.producerId(), asked.producerEpoch());
         var partitions = AddPartitionsToTxnRequest.getPartitions(asked.topics());
         Consumer<Function<TopicPartition, Errors>> answer = errorOf -> {
@@ -113,7 +114,7 @@ public final class TransactionHandler {
             answer.accept(each -> refusal(context, producer, each).orElse(Errors.OPERATION_NOT_ATTEMPTED));
         } else {
             var addition = isFromProducer(context) ? Addition.BY_PRODUCER : Addition.ofLeader(asked.verifyOnly());
-            coordinator.add(producer, partitions, addition, answer);
+            coordinator.add(producer, partitions, addition, reply.guarded(answer));
         }
     }
 
@@ -139,9 +140,9 @@ public final class TransactionHandler {
         } else if (!context.allows(AclOperation.READ, ResourceType.GROUP, request.groupId())) {
             reject(body, Errors.GROUP_AUTHORIZATION_FAILED, reply);
         } else {
-            coordinator.add(producer, List.of(partition), Addition.BY_PRODUCER, errorOf ->
+            coordinator.add(producer, List.of(partition), Addition.BY_PRODUCER, reply.guarded(errorOf ->
                     reply.reply(new AddOffsetsToTxnResponse(new AddOffsetsToTxnResponseData()
-                            .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, errorOf.apply(partition)).code()))));
+                            .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, errorOf.apply(partition)).code())))));
         }
     }
 
@@ -153,10 +154,11 @@ public final class TransactionHandler {
             return;
         }
         var producer = new TransactionalProducer(request.transactionalId(), request.producerId(), request.producerEpoch());
-        coordinator.end(producer, request.committed(), context.apiVersion() >= FIRST_END_VERSION_WITH_EPOCH, (error, next) ->
+        var raisesEpoch = context.apiVersion() >= FIRST_END_VERSION_WITH_EPOCH;
+        coordinator.end(producer, request.committed(), raisesEpoch, reply.guarded((error, next) ->
                 reply.reply(new EndTxnResponse(new EndTxnResponseData()
                         .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, error).code())
-                        .setProducerId(next.producerId()).setProducerEpoch(next.epoch()))));
+                        .setProducerId(next.producerId()).setProducerEpoch(next.epoch())))));
     }
 
     private static void reject(AbstractRequest request, Errors error, Responder reply) {

@@ -69,10 +69,10 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
                 }
             }
         }
-        commit(context, request, List.copyOf(accepted.values()), error -> {
+        commit(context, request, List.copyOf(accepted.values()), reply, reply.guarded(error -> {
             accepted.keySet().forEach(each -> answer.addPartition(each.topicId(), each.topic(), each.partition(), error));
             reply.reply(answer.build());
-        });
+        }));
     }
 
     private OffsetAndMetadata offsetOf(TxnOffsetCommitRequestPartition asked) {
@@ -80,7 +80,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
         return new OffsetAndMetadata(asked.committedOffset(), asked.committedLeaderEpoch(), metadata, clock.wallMs());
     }
 
-    private void commit(ApiContext context, TxnOffsetCommitRequestData request, List<OffsetCommit> records,
+    private void commit(ApiContext context, TxnOffsetCommitRequestData request, List<OffsetCommit> records, Responder reply,
             Consumer<Errors> then) {
         var refusal = refusal(context, request);
         if (refusal != Errors.NONE || records.isEmpty()) {
@@ -90,7 +90,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
         var producer = new TransactionalProducer(request.transactionalId(), request.producerId(), request.producerEpoch());
         var partition = image.get().partition(OffsetSettings.TOPIC, pending.partitionOf(request.groupId())).orElseThrow();
         var adds = context.apiVersion() > TxnOffsetCommitRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
-        verification.verify(producer, List.of(partition), adds, errorOf -> {
+        verification.verify(producer, List.of(partition), adds, reply.guarded(errorOf -> {
             var verified = errorOf.apply(partition);
             var error = verified != Errors.NONE ? verified : groupError(context, request, records);
             if (error == Errors.NONE) {
@@ -99,7 +99,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
                 var isTooNew = error == Errors.TRANSACTION_ABORTABLE && context.apiVersion() < FIRST_VERSION_WITH_ABORTABLE;
                 then.accept(isTooNew ? Errors.INVALID_TXN_STATE : error);
             }
-        });
+        }));
     }
 
     private Errors refusal(ApiContext context, TxnOffsetCommitRequestData request) {

@@ -171,7 +171,7 @@ public final class LoginHandler implements FrameHandler {
 
     /** Responds late, which slows down the guessing of passwords, and then closes the connection. */
     private void fail(String why, Responder reply, AbstractResponse response) {
-        acceptor.shared().loop().schedule(acceptor.security().failureDelayMs(), () -> reply.reply(response));
+        acceptor.shared().loop().schedule(acceptor.security().failureDelayMs(), () -> reply.guard(() -> reply.reply(response)));
         fail(why);
     }
 

@@ -111,7 +111,7 @@ public final class ThrottleHandler implements ApiHandler {
                 send.run();
             } else {
                 reply.releaseRequest();
-                reply.whenGone(loop.schedule(delayMs, send)::cancel);
+                reply.whenGone(loop.schedule(delayMs, () -> reply.guard(send))::cancel);
             }
         }));
     }

@@ -53,13 +53,13 @@ public record ClassicMemberHandler(ConsumerGroupCoordinator groups, RandomGenera
         if (group.isPresent() && group.get().hasMembers()) {
             join(context, group.get(), MembershipHandler.member(context, request), reply);
         } else if (group.isPresent() && request.memberId().isEmpty()) {
-            groups.makeClassic(request.groupId(), error -> {
+            groups.makeClassic(request.groupId(), reply.guarded(error -> {
                 if (error == Errors.NONE) {
                     join(context, body, reply);                        // from the top, because others may have joined meanwhile
                 } else {
                     reply.reply(body.getErrorResponse(0, error.exception()));
                 }
-            });
+            }));
         } else {
             classic.join(context, body, reply);
         }
@@ -75,10 +75,10 @@ public record ClassicMemberHandler(ConsumerGroupCoordinator groups, RandomGenera
             reply.reply(joined(context, Errors.MEMBER_ID_REQUIRED, new JoinGroupResponseData().setMemberId(memberId)));
         } else {
             asHeartbeat(memberId, joining).ifPresentOrElse(
-                    heartbeat -> group.join(heartbeat, answer -> reply.reply(joined(context, answer.error(),
+                    heartbeat -> group.join(heartbeat, reply.guarded(answer -> reply.reply(joined(context, answer.error(),
                             answer.error() != Errors.NONE ? new JoinGroupResponseData() : new JoinGroupResponseData()
                                     .setMemberId(memberId).setGenerationId(answer.epoch()).setProtocolType(joining.protocolType())
-                                    .setProtocolName(heartbeat.changes().classic().protocol())))),
+                                    .setProtocolName(heartbeat.changes().classic().protocol()))))),
                     () -> reply.reply(joined(context, Errors.INCONSISTENT_GROUP_PROTOCOL, new JoinGroupResponseData())));
         }
     }
@@ -110,11 +110,11 @@ public record ClassicMemberHandler(ConsumerGroupCoordinator groups, RandomGenera
                 reply.reply(body.getErrorResponse(0, error.exception()));
                 return;
             }
-            group.sync(request.memberId(), answer -> reply.reply(new SyncGroupResponse(answer.assigned()
+            group.sync(request.memberId(), reply.guarded(answer -> reply.reply(new SyncGroupResponse(answer.assigned()
                     .map(partitions -> new SyncGroupResponseData()
                             .setProtocolType(request.protocolType()).setProtocolName(request.protocolName())
                             .setAssignment(Utils.toArray(member.classic().assignment(partitions, groups.image()))))
-                    .orElseGet(() -> new SyncGroupResponseData().setErrorCode(answer.error().code())))));
+                    .orElseGet(() -> new SyncGroupResponseData().setErrorCode(answer.error().code()))))));
         }, () -> classic.sync(context, body, reply));
     }
 
@@ -148,7 +148,7 @@ public record ClassicMemberHandler(ConsumerGroupCoordinator groups, RandomGenera
             return new MemberResponse().setMemberId(each.memberId()).setGroupInstanceId(each.groupInstanceId())
                     .setErrorCode(error.code());
         }).toList();
-        group.remove(leaving, error ->
-                reply.reply(new LeaveGroupResponse(error == Errors.NONE ? results : List.of(), error, 0, context.apiVersion())));
+        group.remove(leaving, reply.guarded(error -> reply.reply(
+                new LeaveGroupResponse(error == Errors.NONE ? results : List.of(), error, 0, context.apiVersion()))));
     }
 }

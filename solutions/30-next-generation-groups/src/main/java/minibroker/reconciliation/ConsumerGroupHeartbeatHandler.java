@@ -49,9 +49,9 @@ public final class ConsumerGroupHeartbeatHandler implements ApiHandler {
         }
         var heartbeat = heartbeat(context, request);
         try {
-            groups.heartbeat(request.groupId(), heartbeat, regex -> matching(context, regex), answer -> reply.reply(
-                    answer.error() == Errors.NONE ? accepted(request.groupId(), heartbeat, answer)
-                            : failed(new ApiError(answer.error()))));
+            groups.heartbeat(request.groupId(), heartbeat, regex -> matching(context, regex), reply.guarded(answer ->
+                    reply.reply(answer.error() == Errors.NONE ? accepted(request.groupId(), heartbeat, answer)
+                            : failed(new ApiError(answer.error())))));
         } catch (Migration.Refusal e) {
             LOG.warn("group {}: a member is rejected. {}", CoordinatorEvents.printable(request.groupId()),
                     CoordinatorEvents.printable(e.getMessage()));

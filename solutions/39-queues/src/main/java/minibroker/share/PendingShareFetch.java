@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import minibroker.fetch.GuardedWaiting;
 import minibroker.fetch.Purgatory;
 import minibroker.reconciliation.Partition;
 import minibroker.segment.DamagedFileException;
@@ -67,7 +68,8 @@ final class PendingShareFetch implements Purgatory.Waiting {
     }
 
     void begin() {
-        leader.completeOrWait(this, partitions, request.maxWaitMs());
+        reply.whenFailed(failure -> releaseFiles());
+        leader.completeOrWait(new GuardedWaiting(this, reply), partitions, request.maxWaitMs());
     }
 
     void acknowledged(Map<Partition, Errors> results) {
@@ -155,8 +157,8 @@ final class PendingShareFetch implements Purgatory.Waiting {
     }
 
     private void confirm() {
-        Answers.<Partition, Boolean>collect(deliveries.keySet(), (partition, then) ->
-                leader.find(request.groupId(), partition).orElseThrow().confirm(deliveries.get(partition), then), isValid -> {
+        Answers.<Partition, Boolean>collect(deliveries.keySet(), (partition, then) -> leader.find(request.groupId(), partition)
+                .orElseThrow().confirm(deliveries.get(partition), reply.guarded(then)), isValid -> {
                     isValid.keySet().stream().filter(partition -> !isValid.get(partition))
                             .forEach(partition -> deliveries.remove(partition).batches().file().release());
                     isConfirmed = true;
@@ -177,7 +179,13 @@ final class PendingShareFetch implements Purgatory.Waiting {
         session.toList.clear();
         session.toList.addAll(errors.keySet());
         var response = ShareFetchResponse.of(Errors.NONE, 0, answers, others.nodes(), leader.options(request.groupId()).lockMs());
-        reply.reply(response, () -> deliveries.values().forEach(each -> each.batches().file().release()));
+        reply.reply(response, this::releaseFiles);
+    }
+
+    /** May be called twice. If the request has failed, its records are delivered again when their locks expire. */
+    private void releaseFiles() {
+        deliveries.values().forEach(each -> each.batches().file().release());
+        deliveries.clear();
     }
 
     private PartitionData answer(Partition partition, OtherLeaders others) {

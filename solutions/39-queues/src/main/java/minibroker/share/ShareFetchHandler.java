@@ -75,13 +75,14 @@ public final class ShareFetchHandler {
         var error = isMalformed(request, named) ? Errors.INVALID_REQUEST : advance(context, owner, request, named.keySet());
         if (error != Errors.NONE) {
             Runnable refuse = () -> reply.reply(body.getErrorResponse(0, error.exception()));
+            // Without this delay, a client that finds no room for its session would ask again without a pause.
             var delayMs = error == Errors.SHARE_SESSION_LIMIT_REACHED ? Math.max(0, request.maxWaitMs()) : 0;
-            reply.whenGone(leader.loop().schedule(delayMs, refuse)::cancel);          // or the client would ask without a pause
+            reply.whenGone(leader.loop().schedule(delayMs, () -> reply.guard(refuse))::cancel);
             return;
         }
         request.setMaxBytes(Math.min(request.maxBytes(), fetchMaxBytes));
         var fetch = new PendingShareFetch(leader, metrics, context, request, sessions.find(owner).orElseThrow(), reply);
-        acknowledge(context, owner, named, request.isRenewAck(), fetch::acknowledged);
+        acknowledge(context, owner, named, request.isRenewAck(), reply, fetch::acknowledged);
         closeIfAsked(owner, request.shareSessionEpoch());
         fetch.begin();
     }
@@ -112,7 +113,7 @@ public final class ShareFetchHandler {
         request.topics().forEach(topic -> topic.partitions().forEach(each ->
                 named.put(new Partition(topic.topicId(), each.partitionIndex()), each.acknowledgementBatches().stream()
                         .map(batch -> new Batch(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes())).toList())));
-        acknowledge(context, owner, named, request.isRenewAck(), errors -> reply.reply(response(context, owner, errors)));
+        acknowledge(context, owner, named, request.isRenewAck(), reply, errors -> reply.reply(response(context, owner, errors)));
         closeIfAsked(owner, request.shareSessionEpoch());
     }
 
@@ -143,7 +144,7 @@ public final class ShareFetchHandler {
 
     /** Applies the acknowledgements before it returns, and calls {@code then} when they are stored or rejected. */
     private void acknowledge(ApiContext context, Owner owner, Map<Partition, List<Batch>> batches, boolean mayRenew,
-            Consumer<Map<Partition, Errors>> then) {
+            Responder reply, Consumer<Map<Partition, Errors>> then) {
         batches.values().removeIf(List::isEmpty);
         Answers.collect(batches.keySet(), (partition, answer) -> {
             var all = Acknowledgement.of(batches.get(partition), mayRenew);
@@ -152,10 +153,10 @@ public final class ShareFetchHandler {
             if (error != Errors.NONE || share.isEmpty()) {
                 answer.accept(error != Errors.NONE ? error : Errors.INVALID_RECORD_STATE);
             } else {
-                share.get().acknowledge(owner.memberId(), all.get(), result -> {
+                share.get().acknowledge(owner.memberId(), all.get(), reply.guarded(result -> {
                     metrics.count(result == Errors.NONE ? all.get() : List.of());
                     answer.accept(result);
-                });
+                }));
             }
         }, then);
     }

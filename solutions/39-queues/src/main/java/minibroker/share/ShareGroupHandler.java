@@ -83,23 +83,23 @@ public final class ShareGroupHandler {
         var newTopics = Objects.requireNonNullElse(topics, List.<String>of()).stream()
                 .filter(topic -> !groups.hasBegun(request.groupId(), topic)).toList();
         if (!newTopics.isEmpty() && !newTopics.equals(found.stream().map(BeginningOf::topic).toList())) {
-            findBeginnings(newTopics, now -> heartbeat(context, request, now, reply));
+            findBeginnings(newTopics, reply, now -> heartbeat(context, request, now, reply));
             return;
         }
         var client = context.request();
         var changes = new Member(request.rackId(), client.clientId(), client.clientAddress.toString(), topics);
         groups.heartbeat(request.groupId(), request.memberId(), request.memberEpoch(), changes,
                 newTopics.isEmpty() ? List.of() : found,
-                error -> reply.reply(error == Errors.NONE ? accepted(request) : failed(new ApiError(error))));
+                reply.guarded(error -> reply.reply(error == Errors.NONE ? accepted(request) : failed(new ApiError(error)))));
     }
 
-    private void findBeginnings(List<String> topics, Consumer<List<BeginningOf>> then) {
+    private void findBeginnings(List<String> topics, Responder reply, Consumer<List<BeginningOf>> then) {
         var image = groups.image();
         var partitions = new LinkedHashSet<TopicPartition>();
         topics.forEach(name -> image.topic(name).map(ShareGroupHandler::numbers).orElse(List.of())
                 .forEach(number -> partitions.add(new TopicPartition(name, number))));
-        brokers.offsets(Edge.HIGH_WATERMARK, partitions, ends -> then.accept(topics.stream()
-                .map(name -> new BeginningOf(name, Beginning.of(name, image, ends, groups.image()))).toList()));
+        brokers.offsets(Edge.HIGH_WATERMARK, partitions, reply.guarded(ends -> then.accept(topics.stream()
+                .map(name -> new BeginningOf(name, Beginning.of(name, image, ends, groups.image()))).toList())));
     }
 
     private ApiError refusal(ApiContext context, ShareGroupHeartbeatRequestData request) {

@@ -63,10 +63,12 @@ public final class ShareOffsetsHandler {
         var lags = new LinkedHashMap<TopicPartition, List<BiConsumer<Long, Long>>>();
         var described = ((DescribeShareGroupOffsetsRequest) body).data().groups().stream()
                 .map(asked -> describe(context, asked, lags).setGroupId(asked.groupId())).toList();
-        brokers.offsets(Edge.HIGH_WATERMARK, lags.keySet(), ends -> brokers.offsets(Edge.LOG_START, ends.keySet(), starts -> {
-            starts.forEach((partition, start) -> lags.get(partition).forEach(lag -> lag.accept(start, ends.get(partition))));
-            reply.reply(new DescribeShareGroupOffsetsResponse(new DescribeShareGroupOffsetsResponseData().setGroups(described)));
-        }));
+        var data = new DescribeShareGroupOffsetsResponseData().setGroups(described);
+        brokers.offsets(Edge.HIGH_WATERMARK, lags.keySet(), reply.guarded(ends ->
+                brokers.offsets(Edge.LOG_START, ends.keySet(), reply.guarded(starts -> {
+                    starts.forEach((key, start) -> lags.get(key).forEach(lag -> lag.accept(start, ends.get(key))));
+                    reply.reply(new DescribeShareGroupOffsetsResponse(data));
+                }))));
     }
 
     /** Adds to {@code lags} what must be done with the start and the end of each partition. */
@@ -161,7 +163,8 @@ public final class ShareOffsetsHandler {
     }
 
     private static Consumer<Errors> whenStored(AbstractRequest request, Responder reply, AbstractResponse success) {
-        return error -> reply.reply(error == Errors.NONE ? success : request.getErrorResponse(0, error.exception()));
+        return reply.guarded(error ->
+                reply.reply(error == Errors.NONE ? success : request.getErrorResponse(0, error.exception())));
     }
 
     /** Throws an ApiException unless the client may change the offsets of this group now. */

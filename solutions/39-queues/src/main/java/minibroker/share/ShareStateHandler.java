@@ -53,9 +53,10 @@ public final class ShareStateHandler {
         var asked = new LinkedHashMap<Partition, Read>();
         request.topics().forEach(topic -> topic.partitions().forEach(each ->
                 asked.put(new Partition(topic.topicId(), each.partition()), new Read(each.leaderEpoch(), log(each)))));
-        Answers.<Partition, ReadStateResult>collect(asked.keySet(), (partition, then) ->
-                read(request.groupId(), partition, asked.get(partition), (error, stored) -> then.accept(new ReadStateResult()
-                        .setTopicId(partition.topicId()).setPartitions(List.of(result(partition, error, stored))))),
+        Answers.<Partition, ReadStateResult>collect(reply, asked.keySet(), (partition, then) ->
+                read(request.groupId(), partition, asked.get(partition), reply.guarded((error, stored) ->
+                        then.accept(new ReadStateResult().setTopicId(partition.topicId())
+                                .setPartitions(List.of(result(partition, error, stored)))))),
                 results -> reply.reply(new ReadShareGroupStateResponse(
                         new ReadShareGroupStateResponseData().setResults(List.copyOf(results.values())))));
     }
@@ -92,10 +93,11 @@ public final class ShareStateHandler {
         var states = new LinkedHashMap<Partition, StoredState>();
         request.topics().forEach(topic -> topic.partitions().forEach(each ->
                 states.put(new Partition(topic.topicId(), each.partition()), state(each))));
-        Answers.<Partition, WriteStateResult>collect(states.keySet(), (partition, then) ->
-                groups.write(request.groupId(), partition, states.get(partition), error -> then.accept(new WriteStateResult()
-                        .setTopicId(partition.topicId()).setPartitions(List.of(new WriteShareGroupStateResponseData
-                                .PartitionResult().setPartition(partition.number()).setErrorCode(error.code()))))),
+        Answers.<Partition, WriteStateResult>collect(reply, states.keySet(), (partition, then) ->
+                groups.write(request.groupId(), partition, states.get(partition), reply.guarded(error ->
+                        then.accept(new WriteStateResult().setTopicId(partition.topicId())
+                                .setPartitions(List.of(new WriteShareGroupStateResponseData.PartitionResult()
+                                        .setPartition(partition.number()).setErrorCode(error.code())))))),
                 results -> reply.reply(new WriteShareGroupStateResponse(
                         new WriteShareGroupStateResponseData().setResults(List.copyOf(results.values())))));
     }
