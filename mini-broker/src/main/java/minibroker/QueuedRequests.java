@@ -20,6 +20,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 final class QueuedRequests {
     private final Map<Short, Consumer<Runnable>> byApiKey = new TreeMap<>();
+    private final AdminRequestLimit adminLimit;
+
+    /** @param adminLimit decides when an admin request is handled */
+    QueuedRequests(AdminRequestLimit adminLimit) {
+        this.adminLimit = adminLimit;
+    }
 
     /** From now on, each request of these kinds is a step of {@code pacer}, which runs it now or in a later turn. */
     void add(Consumer<Runnable> pacer, ApiKeys... apis) {
@@ -41,6 +47,15 @@ final class QueuedRequests {
         };
     }
 
+    /** Returns -1 if the frame is too short for a key. */
+    private static short apiKeyOf(ByteBuffer frame) {
+        return frame.remaining() < Short.BYTES ? -1 : frame.getShort(frame.position());
+    }
+
+    private static boolean isAdmin(short apiKey) {
+        return ApiKeys.hasId(apiKey) && ApiKeys.forId(apiKey).forwardable;
+    }
+
     private final class QueuingHandler implements FrameHandler {
         private final FrameHandler next;
         private ByteBuffer waiting;                                 // or null; a connection delivers one frame at a time
@@ -51,18 +66,28 @@ final class QueuedRequests {
 
         @Override
         public void frame(Connection connection, ByteBuffer frame) {
-            var pacer = frame.remaining() < Short.BYTES ? null : byApiKey.get(frame.getShort(frame.position()));
-            if (pacer == null) {
-                next.frame(connection, frame);
-            } else {
+            var apiKey = apiKeyOf(frame);
+            if (byApiKey.containsKey(apiKey)) {
                 waiting = frame;
-                pacer.accept(() -> handleWaiting(connection));
+                byApiKey.get(apiKey).accept(() -> handleWaiting(connection));
+            } else if (isAdmin(apiKey)) {
+                waiting = frame;
+                adminLimit.admit(frame.remaining(), () -> handleWaiting(connection),
+                        () -> connection.close("other large admin requests have left no memory for this one"));
+            } else {
+                next.frame(connection, frame);
             }
         }
 
-        /** Handles a waiting request first, because a member may send its last one without waiting for the response. */
+        /**
+         * Handles a waiting request first, because a member may send its last one without waiting for the response. An admin
+         * request is dropped instead, because there is no room for it.
+         */
         @Override
         public void closed(Connection connection, String why) {
+            if (waiting != null && isAdmin(apiKeyOf(waiting))) {
+                waiting = null;
+            }
             handleWaiting(connection);
             next.closed(connection, why);
         }

@@ -3,13 +3,14 @@ package minibroker;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
@@ -53,7 +54,8 @@ final class Security {
     private final List<ScramUsers.Credential> formattedUsers;
     private final ConnectionMetrics connections = new ConnectionMetrics();
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
-    private final QueuedRequests queued = new QueuedRequests();
+    private final AdminRequestLimit adminLimit;
+    private final QueuedRequests queued;
     private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
     /** @throws IOException if the key of a listener cannot be used */
@@ -61,6 +63,8 @@ final class Security {
         this.env = env;
         this.loop = loop;
         this.config = config;
+        this.adminLimit = new AdminRequestLimit(loop, Heap.shareBytes());
+        this.queued = new QueuedRequests(adminLimit);
         this.permissions = !config.security().hasAuthorizer() ? null
                 : new Permissions(config.security().superUsers(), config.settings().get(SecuritySettings.ALLOW_IF_NO_ACL));
         this.formattedUsers = config.security().usesScram() ? UserFiles.formattedUsers(config.logDirs()) : List.of();
@@ -166,6 +170,7 @@ final class Security {
                     table.wrap(ApiKeys.SHARE_FETCH, next -> throttle.alsoFor(ShareFetchHandler.QUOTA, next));
                     return throttle;
                 });
+        wrapAll(table, api -> api.forwardable, adminLimit::around);
         if (permissions != null) {
             permissions.begin(image);
             wrapAll(table, DenialHandler::new);
@@ -175,7 +180,11 @@ final class Security {
 
     /** Wraps all handlers but that of ApiVersions. It does not ask {@code table.advertised()}, which is an exercise. */
     private static void wrapAll(RequestTable table, UnaryOperator<ApiHandler> around) {
-        for (var api : EnumSet.complementOf(EnumSet.of(ApiKeys.API_VERSIONS))) {
+        wrapAll(table, api -> api != ApiKeys.API_VERSIONS, around);
+    }
+
+    private static void wrapAll(RequestTable table, Predicate<ApiKeys> kinds, UnaryOperator<ApiHandler> around) {
+        for (var api : Stream.of(ApiKeys.values()).filter(kinds).toList()) {
             try {
                 table.wrap(api, around);
             } catch (IllegalStateException noHandler) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("While a coordinator is busy")
 class QueuedRequestsTest {
-    private final QueuedRequests requests = new QueuedRequests();
+    private final QueuedRequests requests = new QueuedRequests(new AdminRequestLimit(null, 0));
     private final List<Runnable> laterTurn = new ArrayList<>();
     private final List<String> handled = new ArrayList<>();
 

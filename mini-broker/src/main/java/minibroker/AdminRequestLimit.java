@@ -1,0 +1,91 @@
+package minibroker;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import minibroker.runtime.EventLoop;
+import minibroker.wire.ApiHandler;
+import minibroker.wire.WatchedResponder;
+
+/**
+ * Limits the heap that large admin requests take together. They can wait for seconds, and a parsed one is many times as large as
+ * its frame. So while the limit is reached, further ones aren't parsed, and wait as {@link QueuedRequests}. Loop thread only.
+ */
+final class AdminRequestLimit {
+    /** A request up to this size never waits, and doesn't count. */
+    static final int SMALL_BYTES = 4 << 10;
+    /** An estimate for a list of short names, with the result of each. */
+    static final int HEAP_BYTES_PER_FRAME_BYTE = 32;
+    /** The default of a client's {@code request.timeout.ms}. */
+    static final int LONGEST_WAIT_MS = 30_000;
+
+    private record Waiting(int frameBytes, Runnable handle, EventLoop.Timer timeout) {}
+
+    private final EventLoop loop;
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private long freeFrameBytes;                                // the request that uses them up may be of any size
+    private int arrivingBytes;                                  // 0 unless a large frame is on its way to its handler
+
+    AdminRequestLimit(EventLoop loop, long heapBytes) {
+        this.loop = loop;
+        this.freeFrameBytes = heapBytes / HEAP_BYTES_PER_FRAME_BYTE;
+    }
+
+    /**
+     * Runs {@code handle}, which parses a frame and calls its handler, as soon as there is room.
+     *
+     * @param giveUp runs instead if that takes too long
+     */
+    void admit(int frameBytes, Runnable handle, Runnable giveUp) {
+        if (frameBytes <= SMALL_BYTES) {
+            handle.run();
+        } else {
+            waiting.add(new Waiting(frameBytes, handle, loop.schedule(LONGEST_WAIT_MS, () -> {
+                waiting.remove();                               // all wait equally long, so this one is the first
+                giveUp.run();
+            })));
+            admitNext();
+        }
+    }
+
+    /** Admits one request in each turn, because parsing it takes a while. */
+    private void admitNext() {
+        if (freeFrameBytes > 0 && !waiting.isEmpty()) {
+            var next = waiting.remove();
+            next.timeout().cancel();
+            arrivingBytes = next.frameBytes();
+            next.handle().run();
+            arrivingBytes = 0;
+            loop.submit(this::admitNext);
+        }
+    }
+
+    /** Returns a handler that counts a large request until it ends. It goes on even if its client has gone. */
+    ApiHandler around(ApiHandler next) {
+        return (context, request, reply) -> {
+            var share = new Share(arrivingBytes);
+            reply.whenFailed(failure -> share.giveBack());
+            next.handle(context, request, new WatchedResponder(reply, (response, send) -> {
+                share.giveBack();
+                send.run();
+            }));
+        };
+    }
+
+    /** What one request takes of the limit. */
+    private final class Share {
+        private int frameBytes;
+
+        Share(int frameBytes) {
+            this.frameBytes = frameBytes;
+            freeFrameBytes -= frameBytes;
+        }
+
+        void giveBack() {
+            if (frameBytes > 0) {
+                freeFrameBytes += frameBytes;
+                frameBytes = 0;
+                loop.submit(AdminRequestLimit.this::admitNext);
+            }
+        }
+    }
+}
