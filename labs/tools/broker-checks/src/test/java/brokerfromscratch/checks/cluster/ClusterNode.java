@@ -6,8 +6,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import minibroker.Broker;
 import minibroker.BrokerConfig;
+import minibroker.runtime.Clock;
+import minibroker.runtime.Environment;
 import minibroker.simulator.SimNode;
 
 /** A machine of the cluster. Its processes come and go, and its disks stay. */
@@ -18,6 +21,7 @@ final class ClusterNode {
     final int id;
     final SimNode machine;
     private final Map<String, String> settings;
+    private UnaryOperator<Environment> environment = UnaryOperator.identity();
     private Broker broker;
     private boolean ready;
     private boolean isStopping;
@@ -43,6 +47,18 @@ final class ClusterNode {
     /** Changes a setting for the next start. */
     void set(String name, String value) {
         settings.put(name, value);
+    }
+
+    /** Makes this node a single broker, without a quorum. */
+    void standAlone() {
+        settings.keySet().removeAll(List.of("controller.quorum.voters", "controller.listener.names", "min.insync.replicas"));
+        settings.put("listeners", "PLAINTEXT://10.0.0." + id + ":" + CLIENT_PORT);
+    }
+
+    /** Gives the broker another clock, from the next start on. */
+    void wrapClock(UnaryOperator<Clock> around) {
+        environment = env ->
+                new Environment(around.apply(env.clock()), env.random(), env.storage(), env.transport(), env.worker());
     }
 
     void useDefaultTimeouts() {
@@ -80,7 +96,7 @@ final class ClusterNode {
     /** With a full disk, a broker may not be able to start. Then it is started again later. */
     private void start(SimNode node) {
         try {
-            broker = Broker.start(node.env(), List.copyOf(node.disks()), node.loop(), BrokerConfig.of(settings),
+            broker = Broker.start(environment.apply(node.env()), List.copyOf(node.disks()), node.loop(), BrokerConfig.of(settings),
                     started -> ready = true);
         } catch (IOException e) {
             node.kill();
