@@ -1,7 +1,9 @@
 package minibroker.wire;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import minibroker.runtime.Connection;
 import minibroker.runtime.HeapReserve;
@@ -29,6 +31,9 @@ public final class RequestGuard implements Responder {
     /** A request with more bytes or steps may fill the heap, so it must leave the {@link HeapReserve} free while it waits. */
     private static final int FEW_BYTES = 64 << 10;
     private static final int FEW_STEPS = 32;
+    /** Records take no heap, and they should keep flowing even if other state has nearly filled it. */
+    private static final Set<ApiKeys> WITH_RECORDS = EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH);
+    private static final int FEW_STEPS_WITH_RECORDS = 4_000;
 
     private final Connection connection;
     private final RequestContext context;
@@ -61,7 +66,9 @@ public final class RequestGuard implements Responder {
 
     /** Runs the first step of the request, which calls its handler. */
     void begin(int frameBytes, Runnable handler) {
-        if (frameBytes > FEW_BYTES && !isProduce()) {           // records are not on the heap
+        if (WITH_RECORDS.contains(context.header.apiKey())) {
+            uncheckedSteps = FEW_STEPS_WITH_RECORDS;
+        } else if (frameBytes > FEW_BYTES) {
             uncheckedSteps = 0;
             checkHeap();                                        // parsing may have filled it
         }
@@ -107,16 +114,13 @@ public final class RequestGuard implements Responder {
     }
 
     private void tellClient(Throwable failure) {
-        var mayHaveWritten = isProduce() && !isFirstTurn;       // its producer retries only after a closed connection
+        // A Produce that fails later may have written batches, and its producer retries only after a closed connection.
+        var mayHaveWritten = context.header.apiKey() == ApiKeys.PRODUCE && !isFirstTurn;
         if (mayHaveWritten || hasNoRoomForAnError) {
             client.close("its request has failed: " + failure);
         } else {
             client.fail(failure);
         }
-    }
-
-    private boolean isProduce() {
-        return context.header.apiKey() == ApiKeys.PRODUCE;
     }
 
     private void log(Throwable failure) {
