@@ -16,7 +16,7 @@ import minibroker.segment.Segment;
  * </pre>
  *
  * <p>The log may grow meanwhile. But it must not lose segments, because a start that finds {@code swap/} would bring them back.
- * So retention and truncation first call {@link #settle}. Loop thread only.
+ * So retention and truncation first call {@link #settle}, and so does a change of what compaction may remove. Loop thread only.
  */
 final class BackgroundSwap {
     private enum Stage { PREPARING, COMMITTED, APPLYING, APPLIED, GIVEN_UP }

@@ -76,8 +76,20 @@ final class LocalLog {
     }
 
     void reconfigure(LogSettings newSettings) {
+        if (!newSettings.compactsLike(settings)) {
+            settleSwap();
+        }
         settings = newSettings;
         rollRule.reconfigure(newSettings);
+    }
+
+    /** Keeps the old segments if a compaction is about to replace them. */
+    private void settleSwap() {
+        try {
+            files.settleSwap();
+        } catch (IOException e) {                     // the swap is given up anyway, and repeats this when it ends
+            background.cleanUpFailed("end a compaction in", directory(), e);
+        }
     }
 
     // --- appending

@@ -279,7 +279,7 @@ public final class LogDirectory implements Logs {
      * Does the same as {@link PartitionLog#replaceSegments}, but the event loop does not wait for the disk. One at a time.
      *
      * @param whenDone receives whether the segments were replaced, and the disk's failure or null. They are not replaced if the
-     *     log has lost records in the meantime
+     *     log has lost records in the meantime, or no longer {@linkplain LogSettings#compactsLike compacts in the same way}
      */
     public void replaceSegments(PartitionLog log, List<Segment> old, List<Segment> fresh,
             BiConsumer<Boolean, Exception> whenDone) {

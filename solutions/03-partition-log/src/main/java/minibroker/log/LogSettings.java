@@ -96,4 +96,10 @@ public record LogSettings(
                 settings.get(TopicSettings.DELETE_RETENTION_MS),
                 settings.get(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE));
     }
+
+    /** Returns true if a compaction may remove the same records under both settings. The others only decide when it starts. */
+    public boolean compactsLike(LogSettings other) {
+        return compacted == other.compacted && minCompactionLagMs == other.minCompactionLagMs
+                && deleteRetentionMs == other.deleteRetentionMs;
+    }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import minibroker.log.LogDirectory;
+import minibroker.log.LogSettings;
 import minibroker.log.PartitionLog;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
@@ -24,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>The worker reads one buffer in each step. Between two steps the loop looks whether the log is still the same: it may have
- * been deleted, cut, or shortened by retention. Then the compaction ends, and what was replaced so far stays. A crash leaves each
- * group of segments as it was or replaced, see {@link PartitionLog#replaceSegments}.
+ * been deleted, cut, or shortened by retention, or its settings may have changed. Then the compaction ends, and what was replaced
+ * so far stays. A crash leaves each group of segments as it was or replaced, see {@link PartitionLog#replaceSegments}.
  *
  * <p>Loop thread, except for the steps. The loop uses no field that a step changes before that step is over.
  */
@@ -48,6 +49,7 @@ final class Compaction {
     private final BooleanSupplier isOpen;
     private final Runnable whenDone;
     private final int cuts;
+    private final LogSettings plannedWith;
     private final int maxBatchBytes;
     private final List<Segment> segments;                    // the cleanable part, as it was at the beginning
     private final BatchCleaner cleaner;
@@ -75,6 +77,7 @@ final class Compaction {
         this.isOpen = isOpen;
         this.whenDone = whenDone;
         this.cuts = cleanable.cuts();
+        this.plannedWith = log.settings();
         this.maxBatchBytes = (int) Math.min(Integer.MAX_VALUE, heapBytes / 16);
         var nowMs = env.clock().wallMs();
         this.segments = cleanable.cleanableSegments(nowMs);
@@ -201,7 +204,8 @@ final class Compaction {
     }
 
     private boolean isOutdated() {
-        return !isOpen.getAsBoolean() || cleanable.cuts() != cuts || log.segments().get(0).baseOffset() > notReplacedFrom;
+        return !isOpen.getAsBoolean() || cleanable.cuts() != cuts || log.segments().get(0).baseOffset() > notReplacedFrom
+                || !log.settings().compactsLike(plannedWith);
     }
 
     private void failed(Exception failure) {
