@@ -79,6 +79,9 @@ final class LocalLog {
         if (!newSettings.compactsLike(settings)) {
             settleSwap();
         }
+        if (newSettings.flushMs() < settings.flushMs()) {
+            recoveryPoint.flushMsLowered();
+        }
         settings = newSettings;
         rollRule.reconfigure(newSettings);
     }

@@ -181,6 +181,18 @@ final class RecoveryPoint {
         }
     }
 
+    /** Lets the worker force the records that were appended under the old {@code flush.ms}, because they may be overdue now. */
+    void flushMsLowered() {
+        if (flushTimer != null) {
+            flushTimer.cancel();
+            flushTimer = null;
+        }
+        var end = segments.active().nextOffset();
+        if (!isFirstAppend && end > Math.max(offset, requestedUpTo)) {        // what a start has found is on disk already
+            forceLater(end);
+        }
+    }
+
     private void flushDue() {
         flushTimer = null;
         forceLater(segments.active().nextOffset());
