@@ -37,6 +37,7 @@ final class LocalLog {
     private final RollRule rollRule;
     private final LongConsumer whenRolled;
     private LogSettings settings;
+    private long earlierAgeMs;               // of the active segment, at the moment from which the roll rule counts
 
     /** @param whenRolled receives the base offset of each new segment, before any other code learns of its batches */
     LocalLog(LogFiles files, BackgroundTasks background, SegmentList segments, LogSettings settings, RecoveryPoint.Guard guard,
@@ -49,6 +50,7 @@ final class LocalLog {
         this.recoveryPoint = new RecoveryPoint(files, segments, background, guard);
         this.oldSegments = new OldSegments(files, segments, background, () -> settings().fileDeleteDelayMs());
         this.rollRule = new RollRule(background.env(), settings);
+        this.earlierAgeMs = ageByTimestampsMs();
     }
 
     String directory() {
@@ -144,6 +146,7 @@ final class LocalLog {
     private void rolledTo(Segment fresh) {
         segments.add(fresh);
         rollRule.begun();
+        earlierAgeMs = 0;
         whenRolled.accept(fresh.baseOffset());
         recoveryPoint.forceClosedLater();
     }
@@ -226,9 +229,20 @@ final class LocalLog {
 
     /** Starts a new segment if all segments have expired, or if the active one is too old. */
     void rollIfDue(int expired, long nowMs) throws IOException {
-        if (expired == segments.size() || rollRule.isOld(segments.active(), nowMs)) {
+        var laterMs = Math.min(nowMs, Long.MAX_VALUE - earlierAgeMs) + earlierAgeMs;
+        if (expired == segments.size() || rollRule.isOld(segments.active(), laterMs)) {
             roll();
         }
+    }
+
+    /**
+     * Returns the age of an active segment that a start or a truncation has left, or 0 if it has no timestamps. A new segment
+     * ages by the clock instead, because otherwise each retention check would close it while old records are being written.
+     */
+    private long ageByTimestampsMs() {
+        var active = segments.active();
+        var sinceMs = active.firstBatchTimestamp() >= 0 ? active.firstBatchTimestamp() : active.maxTimestamp();
+        return sinceMs < 0 ? 0 : Math.max(0, background.nowMs() - sinceMs);
     }
 
     /** See {@link OldSegments#removeBelow}. */
@@ -273,6 +287,7 @@ final class LocalLog {
         segments.active().truncateTo(newEnd);
         segments.active().force();
         rollRule.begun();
+        earlierAgeMs = ageByTimestampsMs();
     }
 
     /** Removes all segments. The log is then empty and continues at {@code offset}. */
@@ -290,6 +305,7 @@ final class LocalLog {
         recoveryPoint.startedOverAt(offset);
         deleteLater(gone);
         rollRule.begun();
+        earlierAgeMs = 0;
     }
 
     // --- replacing segments
