@@ -150,7 +150,9 @@ public final class Configuration {
         var settings = topic(image, own);
         long minMs = settings.get(TopicSettings.MIN_COMPACTION_LAG_MS);
         long maxMs = settings.get(TopicSettings.MAX_COMPACTION_LAG_MS);
-        if (minMs > maxMs) {                                        // Kafka: LogConfig.validateValues
+        var setsALag = own.containsKey(TopicSettings.MIN_COMPACTION_LAG_MS.name())
+                || own.containsKey(TopicSettings.MAX_COMPACTION_LAG_MS.name());
+        if (setsALag && minMs > maxMs) {                            // Kafka: LogConfig.validateValues
             throw new ConfigException("conflict topic config setting %s (%d) > %s (%d)".formatted(
                     TopicSettings.MIN_COMPACTION_LAG_MS.name(), minMs, TopicSettings.MAX_COMPACTION_LAG_MS.name(), maxMs));
         }

@@ -59,6 +59,17 @@ class ConfigsTest {
     }
 
     @Test
+    @DisplayName("compaction lags of the cluster that contradict each other concern only a topic that sets one of them")
+    void contradictingLags() {
+        alter(Type.BROKER, "", OpType.SET, "log.cleaner.min.compaction.lag.ms", "10");
+        alter(Type.BROKER, "", OpType.SET, "log.cleaner.max.compaction.lag.ms", "5");
+
+        assertThat(alter(Type.TOPIC, "readings", OpType.SET, "cleanup.policy", "compact").errorMessage()).isNull();
+        assertThat(alter(Type.TOPIC, "readings", OpType.SET, "max.compaction.lag.ms", "9").errorMessage()).contains("conflict");
+        assertThat(alter(Type.TOPIC, "readings", OpType.SET, "min.compaction.lag.ms", "6").errorMessage()).contains("conflict");
+    }
+
+    @Test
     @DisplayName("a topic's setting without a broker's behind it has no default among its synonyms")
     void noSynonyms() {
         assertThat(describe(Type.TOPIC, "readings", "remote.storage.enable").configs().get(0).synonyms()).isEmpty();

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import minibroker.metadata.MetadataRecord.ConfigRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.metadata.MetadataRecord.ResourceKind;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
@@ -221,6 +223,15 @@ class CreateTopicsTest {
 
         assertThat(create(wanted).errorMessage())
                 .isEqualTo("conflict topic config setting min.compaction.lag.ms (10) > max.compaction.lag.ms (5)");
+    }
+
+    @Test
+    @DisplayName("creates a topic without compaction lags, even if those of the cluster contradict each other")
+    void contradictionOfTheCluster() {
+        desk.commit(new ConfigRecord(ResourceKind.BROKER, "", "log.cleaner.min.compaction.lag.ms", "10"),
+                new ConfigRecord(ResourceKind.BROKER, "", "log.cleaner.max.compaction.lag.ms", "5"));
+
+        assertThat(create(topic("readings", 1, 1)).errorMessage()).isNull();
     }
 
     @Test
