@@ -189,11 +189,19 @@ public final class Partitions implements PartitionListener {
         watchers.forEach(watcher -> watcher.accept(partition));              // waiting requests get their errors
     }
 
-    /** Applies the new settings of a topic to its logs. */
+    /** Applies the new settings of a topic to its logs. A lower {@code min.insync.replicas} can commit waiting records. */
     public void reconfigure(String topic) {
         var settings = settingsOf.apply(topic);
         for (var partition : byTopic.getOrDefault(topic, Set.of())) {
-            find(partition).map(Hosted::log).ifPresent(log -> log.reconfigure(settings));
+            find(partition).filter(here -> here.log() != null).ifPresent(here -> reconfigure(here, settings));
+        }
+    }
+
+    private void reconfigure(Hosted here, LogSettings settings) {
+        var needsFewerReplicas = settings.minInSyncReplicas() < here.log().settings().minInSyncReplicas();
+        here.log().reconfigure(settings);
+        if (needsFewerReplicas && here.leading()) {
+            advance(here.log());
         }
     }
 
