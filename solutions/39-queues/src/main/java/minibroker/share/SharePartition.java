@@ -62,17 +62,21 @@ final class SharePartition {
     /** Reads the stored state if necessary. Returns true if records can be delivered now. */
     private boolean prepare() {
         lastUsedMs = leader.nowMs();
+        followSettings();
+        if (records == null && !isReading) {
+            isReading = true;
+            read();
+        }
+        return records != null && !writer.isFailing();
+    }
+
+    private void followSettings() {
         if (options == null || !options.isCurrent(leader.image())) {
             options = leader.options(groupId);
             if (records != null) {
                 continueFrom(state);
             }
         }
-        if (records == null && !isReading) {
-            isReading = true;
-            read();
-        }
-        return records != null && !writer.isFailing();
     }
 
     private void read() {
@@ -270,6 +274,7 @@ final class SharePartition {
     private void release(Predicate<Lock> ended) {
         if (records != null && !isClosed()) {
             var before = state;
+            followSettings();                                       // a raised delivery limit must save these records
             reportFailed(state, range -> range.lock() != null && ended.test(range.lock()));
             records.release(ended);
             changed();

@@ -2,6 +2,8 @@ package brokerfromscratch.checks.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.checks.ShareRequests;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,8 @@ import minibroker.simulator.Simulation;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -17,7 +21,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Without another request, in virtual time,")
 class ChangedSettingsCheck {
     private final Simulation simulation = new Simulation(1);
-    private final SimulatedCluster cluster = new SimulatedCluster(simulation, new SplittableRandom(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(simulation, new SplittableRandom(1), 1, node -> {
+        node.set("group.share.delivery.count.limit", "2");
+        node.set("group.share.min.record.lock.duration.ms", "1000");
+        node.set("group.share.record.lock.duration.ms", "1000");
+    });
     private final SimulatedQueue queue = new SimulatedQueue(cluster, 1);
 
     @Test
@@ -35,6 +43,20 @@ class ChangedSettingsCheck {
         assertThat(highWatermark()).isEqualTo(3);
     }
 
+    @Test
+    @DisplayName("a raised share.delivery.count.limit saves a record whose last lock expires")
+    void deliveryLimit() {
+        queue.join();
+        queue.write(0, 1);
+        assertThat(fetch("first")).containsExactly("0x1");
+        assertThat(fetch("second")).containsExactly("0x2");
+
+        set(ConfigResource.Type.GROUP, SimulatedQueue.GROUP, "share.delivery.count.limit", "3");
+        simulation.runFor(1_000);
+
+        assertThat(fetch("third")).containsExactly("0x3");
+    }
+
     private void set(ConfigResource.Type type, String resource, String name, String value) {
         Collection<AlterConfigOp> change = List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
         queue.ask(new IncrementalAlterConfigsRequest.Builder(Map.of(new ConfigResource(type, resource), change), false)
@@ -46,5 +68,15 @@ class ChangedSettingsCheck {
         var broker = queue.leader(0).broker();
         return broker.image().partition(SimulatedQueue.TOPIC, 0).flatMap(broker.partitions()::find).orElseThrow()
                 .log().offsets().highWatermark();
+    }
+
+    /** Returns what a new member gets. It never acknowledges anything. */
+    private List<String> fetch(String member) {
+        var responses = new ArrayList<AbstractResponse>();
+        var request = queue.requests(0).fetch(member, 0, 1, List.of()).setMaxWaitMs(3_000);
+        cluster.clients.loop().submit(() -> queue.newClient(queue.leader(0))
+                .ask(ApiKeys.SHARE_FETCH, (short) 2, request, response -> response.ifPresent(responses::add)));
+        queue.await("the leader answers", () -> !responses.isEmpty());
+        return ShareRequests.acquired(responses.get(0));
     }
 }
