@@ -1,5 +1,6 @@
 package minibroker.segment;
 
+import java.io.IOException;
 import minibroker.runtime.StorageFile;
 
 /**
@@ -11,4 +12,17 @@ import minibroker.runtime.StorageFile;
  * @param position first byte
  * @param size     bytes; 0 if there is nothing to read
  */
-public record SegmentSlice(StorageFile file, long position, int size) {}
+public record SegmentSlice(StorageFile file, long position, int size) {
+    /** Returns this slice without a batch that is cut off. It reads all headers, and the result takes over the reference. */
+    public SegmentSlice completeBatches() throws IOException {
+        var start = (int) position;
+        var scan = new HeaderScan(new ChunkReader(file, size, ChunkReader.FAR_BYTES), start, start + size);
+        try {
+            while (scan.next()) {}
+        } catch (IOException e) {
+            file.release();
+            throw e;
+        }
+        return new SegmentSlice(file, position, scan.nextPosition() - start);
+    }
+}

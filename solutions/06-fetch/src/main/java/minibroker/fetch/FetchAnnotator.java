@@ -27,6 +27,14 @@ public interface FetchAnnotator {
         return Integer.MAX_VALUE;
     }
 
+    /**
+     * Returns true if the client must not get the first part of a batch, which it would drop and request again. Called only when
+     * the records have reached a limit.
+     */
+    default boolean needsCompleteBatches(FetchRequestView request) {
+        return false;
+    }
+
     /** Adds fields to a response without an error. Called after its records were selected. */
     void annotate(FetchRequestView request, PartitionData answer);
 
@@ -42,6 +50,11 @@ public interface FetchAnnotator {
             @Override
             public int maxBytes(FetchRequestView request) {
                 return Math.min(first.maxBytes(request), other.maxBytes(request));
+            }
+
+            @Override
+            public boolean needsCompleteBatches(FetchRequestView request) {
+                return first.needsCompleteBatches(request) || other.needsCompleteBatches(request);
             }
 
             @Override

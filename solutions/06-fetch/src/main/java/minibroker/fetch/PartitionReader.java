@@ -120,6 +120,9 @@ final class PartitionReader {
         }
         try {
             var slice = from.read(asked.fetchOffset(), Math.max(0, maxBytes), minOneBatch, bound);
+            if (slice.isPresent() && slice.get().size() == maxBytes && annotator.needsCompleteBatches(asked)) {
+                slice = Optional.of(slice.get().completeBatches());
+            }
             var hasBacklog = slice.isPresent() && maxBytes >= 0 && spansSegments(from.segments(), asked.fetchOffset(), bound);
             return new Reading(Errors.NONE, offsets, slice, hasBacklog);
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package brokerfromscratch.checks.cluster;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartition;
@@ -24,6 +25,13 @@ final class MoveRequests {
         return new AlterPartitionReassignmentsRequestData().setTimeoutMs(3_000).setTopics(List.of(topic));
     }
 
+    /** Moves all partitions of a topic. */
+    static ApiMessage move(String topicName, int partitions, List<Integer> target) {
+        var topic = new ReassignableTopic().setName(topicName).setPartitions(IntStream.range(0, partitions)
+                .mapToObj(number -> new ReassignablePartition().setPartitionIndex(number).setReplicas(target)).toList());
+        return new AlterPartitionReassignmentsRequestData().setTimeoutMs(3_000).setTopics(List.of(topic));
+    }
+
     /**
      * Throttles the topic of {@link SimulatedCluster#PARTITION} on all brokers.
      *
@@ -33,11 +41,11 @@ final class MoveRequests {
         return throttle(SimulatedCluster.PARTITION.topic(), side, replicas, bytesPerSecond);
     }
 
-    static ApiMessage throttle(String topicName, String side, String replicas, int bytesPerSecond) {
+    static ApiMessage throttle(String topicName, String side, String replicas, long bytesPerSecond) {
         var brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, topicName);
         return new IncrementalAlterConfigsRequest.Builder(Map.of(
-                brokers, set(side + ".replication.throttled.rate", Integer.toString(bytesPerSecond)),
+                brokers, set(side + ".replication.throttled.rate", Long.toString(bytesPerSecond)),
                 topic, set(side + ".replication.throttled.replicas", replicas)), false).build().data();
     }
 
