@@ -21,7 +21,7 @@ public interface FetchAnnotator {
 
     /**
      * Returns how many bytes of the partition the client may get now, in addition to the limits of its request. With 0 it gets no
-     * records, not even the first batch. Called before the log is read.
+     * records, not even the first batch. Called before the log is read, and only if the request has room for a batch.
      */
     default int maxBytes(FetchRequestView request) {
         return Integer.MAX_VALUE;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import minibroker.log.LogOffsets;
 import minibroker.log.PartitionLog;
 import minibroker.produce.Partitions;
+import minibroker.record.BatchFormat;
 import minibroker.segment.DamagedFileException;
 import minibroker.segment.Segment;
 import minibroker.segment.SegmentSlice;
@@ -102,7 +103,8 @@ final class PartitionReader {
      */
     Reading read(FetchRequestView asked, int maxBytes, boolean minOneBatch) {
         return refusal(asked).orElseGet(() -> {
-            var allowed = annotator.maxBytes(asked);
+            var hasRoom = minOneBatch || maxBytes >= BatchFormat.HEADER_BYTES;
+            var allowed = hasRoom ? annotator.maxBytes(asked) : 0;      // a throttle has only a few portions for each Fetch
             return read(logOf(asked), asked, Math.min(maxBytes, allowed), minOneBatch && allowed > 0);
         });
     }

@@ -49,6 +49,7 @@ final class ReplicaFetcher {
         final int leaderEpoch;
         boolean isTruncated;
         boolean isPaused;
+        int allowedBytes;                                      // by the throttle, which is asked once for each request
         long lag;                                              // committed records that the log lacked after the last answer
 
         Followed(TopicIdPartition partition, int leaderEpoch) {
@@ -144,7 +145,8 @@ final class ReplicaFetcher {
         if (each.isPaused) {
             return false;
         }
-        if (shared.throttle().maxBytes(each.partition) == 0) {
+        each.allowedBytes = shared.throttle().maxBytes(each.partition);
+        if (each.allowedBytes == 0) {
             pause(each, PAUSE_MS);
             return false;
         }
@@ -193,7 +195,7 @@ final class ReplicaFetcher {
                 .setFetchOffset(copyOf(log, each).fetchOffset())
                 .setLastFetchedEpoch(shared.truncation().lastEpoch(log))
                 .setLogStartOffset(log.offsets().logStartOffset())
-                .setPartitionMaxBytes(shared.partitionMaxBytes(each.partition));
+                .setPartitionMaxBytes(Math.min(shared.partitionMaxBytes(), each.allowedBytes));
     }
 
     // ---- response ----

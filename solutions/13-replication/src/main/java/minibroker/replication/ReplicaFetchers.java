@@ -176,8 +176,8 @@ public final class ReplicaFetchers implements PartitionListener {
         return throttle;
     }
 
-    int partitionMaxBytes(TopicIdPartition partition) {
-        return Math.min(settings.get(ReplicationSettings.REPLICA_FETCH_MAX_BYTES), throttle.maxBytes(partition));
+    int partitionMaxBytes() {
+        return settings.get(ReplicationSettings.REPLICA_FETCH_MAX_BYTES);
     }
 
     long timeoutMs() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.SplittableRandom;
 import minibroker.simulator.Simulation;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +20,9 @@ class ThrottledMoveCheck {
     @CsvSource(textBlock = """
             leader,          30000,   1600,  1
             follower,        30000,   1600,  1
+            leader follower, 30000, 150000,  1
+            leader,          30000,    900, 60
+            follower,        30000,    900, 60
             """)
     @DisplayName("gets 80 to 110 % of its rate over half a minute, and sends little else")
     void rate(String sides, int bytesPerSecond, int batchBytes, int partitions) {
@@ -32,5 +36,17 @@ class ThrottledMoveCheck {
 
         assertThat(100 * move.copiedBytes() / allowed).as("percent that arrive").isBetween(80L, 110L);
         assertThat(100 * move.bytesOnTheWire() / allowed).as("percent that are sent").isLessThan(140);
+    }
+
+    @Test
+    @DisplayName("copies several partitions with each Fetch, even if both sides choose which ones")
+    void manySmallPartitions() {
+        var move = new ThrottledMove(operator, "history", 30);
+        move.fill(300_000, 100);
+        move.throttle("leader follower", 100_000_000);
+
+        move.start();
+
+        assertThat(simulation.runUntil(() -> move.copiedBytes() >= 300_000, 100)).isTrue();
     }
 }
