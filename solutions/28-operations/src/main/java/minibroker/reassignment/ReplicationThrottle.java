@@ -26,10 +26,10 @@ final class ReplicationThrottle {
     private final Configuration configuration;
     private final Setting<Long> rate;
     private final Setting<List<String>> replicas;
-    private final TokenBucket bucket = new TokenBucket();
     private final Map<String, Set<String>> listed = new TreeMap<>();       // by topic
     private Object parsedConfigs;                                          // the settings from which the other fields follow
     private boolean hasRate;
+    private TokenBucket bucket = new TokenBucket();
 
     ReplicationThrottle(Clock clock, ClusterMetadata metadata, Configuration configuration, Setting<Long> rate,
             Setting<List<String>> replicas) {
@@ -72,7 +72,11 @@ final class ReplicationThrottle {
             listed.clear();
             long bytesPerSecond = configuration.broker(image).get(rate);
             hasRate = bytesPerSecond != ThrottleSettings.UNLIMITED;
-            bucket.setRate(hasRate ? bytesPerSecond : 0, clock.nanos());
+            if (hasRate) {
+                bucket.setRate(bytesPerSecond, clock.nanos());
+            } else {
+                bucket = new TokenBucket();                                // the next move must not pay the debt of this one
+            }
         }
     }
 }

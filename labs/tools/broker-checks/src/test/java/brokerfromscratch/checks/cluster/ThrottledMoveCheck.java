@@ -49,4 +49,22 @@ class ThrottledMoveCheck {
 
         assertThat(simulation.runUntil(() -> move.copiedBytes() >= 300_000, 100)).isTrue();
     }
+
+    @Test
+    @DisplayName("does not pay for the last batch of a throttle that was removed")
+    void earlierThrottle() {
+        var earlier = new ThrottledMove(operator, "earlier", 1);
+        earlier.fill(200_000, 100_000);
+        earlier.throttle("follower", 1_000);
+        earlier.start();
+        operator.ask(MoveRequests.throttle("earlier", "follower", "", Long.MAX_VALUE));
+        simulation.runFor(1_000);
+        var move = new ThrottledMove(operator, "history", 1);
+        move.fill(1_000, 100);
+        move.throttle("follower", 1_000);
+
+        move.start();
+
+        assertThat(simulation.runUntil(() -> move.copiedBytes() >= 1_000, 2_000)).isTrue();
+    }
 }
