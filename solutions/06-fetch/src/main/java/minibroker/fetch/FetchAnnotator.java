@@ -21,10 +21,18 @@ public interface FetchAnnotator {
 
     /**
      * Returns how many bytes of the partition the client may get now, in addition to the limits of its request. With 0 it gets no
-     * records, not even the first batch. Called before the log is read.
+     * records, not even the first batch. Called before the log is read, and only if the request has room for a batch.
      */
     default int maxBytes(FetchRequestView request) {
         return Integer.MAX_VALUE;
+    }
+
+    /**
+     * Returns true if the client must not get the first part of a batch, which it would drop and request again. Called only when
+     * the records have reached a limit.
+     */
+    default boolean needsCompleteBatches(FetchRequestView request) {
+        return false;
     }
 
     /** Adds fields to a response without an error. Called after its records were selected. */
@@ -42,6 +50,11 @@ public interface FetchAnnotator {
             @Override
             public int maxBytes(FetchRequestView request) {
                 return Math.min(first.maxBytes(request), other.maxBytes(request));
+            }
+
+            @Override
+            public boolean needsCompleteBatches(FetchRequestView request) {
+                return first.needsCompleteBatches(request) || other.needsCompleteBatches(request);
             }
 
             @Override
