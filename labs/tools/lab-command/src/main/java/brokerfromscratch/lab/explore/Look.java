@@ -5,13 +5,13 @@ import brokerfromscratch.lab.Terminal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -37,10 +37,22 @@ final class Look {
         var topics = new TreeMap<>(answer(admin.describeTopics(names).allTopicNames()));
         terminal.say("");
         terminal.say(topics.isEmpty() ? "no topics" : "topics: %d", topics.size());
+        tell(topics.values(), brokers, terminal);
+    }
+
+    /**
+     * Waits only once for dead brokers: the first two requests time out together, and the third goes only to leaders that
+     * have responded. The order matters: if its connection is busy, the client may ask a paused broker for the leaders.
+     */
+    private void tell(Collection<TopicDescription> topics, Collection<Node> brokers, Terminal terminal)
+            throws InterruptedException {
+        var partitions = topics.stream()
+            .flatMap(topic -> topic.partitions().stream().map(p -> new TopicPartition(topic.name(), p.partition()))).toList();
+        var askedStarts = ask(partitions, OffsetSpec.earliest());
         var sizes = sizes(brokers);
-        for (var topic : topics.values()) {
-            tell(topic, sizes, terminal);
-        }
+        var starts = offsets(partitions, askedStarts);
+        var ends = offsets(starts.keySet(), ask(starts.keySet(), OffsetSpec.latest()));
+        topics.forEach(topic -> tell(topic, starts, ends, sizes, terminal));
     }
 
     private static void tell(DescribeClusterResult cluster, Collection<Node> brokers, Terminal terminal)
@@ -51,13 +63,10 @@ final class Look {
             broker.id(), broker.host(), broker.port(), broker.equals(controller) ? ", the controller" : ""));
     }
 
-    private void tell(TopicDescription topic, Map<TopicPartition, Long> sizes, Terminal terminal)
-            throws InterruptedException {
+    private static void tell(TopicDescription topic, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
+            Map<TopicPartition, Long> sizes, Terminal terminal) {
         terminal.say("  %s%s", topic.name(), topic.isInternal() ? " (internal)" : "");
         terminal.say("    partition  leader  isr       start       end   records%s", sizes.isEmpty() ? "" : "       size");
-        var partitions = topic.partitions().stream().map(p -> new TopicPartition(topic.name(), p.partition())).toList();
-        var starts = offsets(partitions, OffsetSpec.earliest());
-        var ends = offsets(partitions, OffsetSpec.latest());
         for (var p : topic.partitions()) {
             var partition = new TopicPartition(topic.name(), p.partition());
             tell(p, starts.get(partition), ends.get(partition), sizes.get(partition), terminal);
@@ -72,15 +81,19 @@ final class Look {
             end == null ? "?" : end, count, size == null ? "" : "  %9s".formatted(inWords(size)));
     }
 
-    /** A partition without a leader has no offsets; its value is null. */
-    private Map<TopicPartition, Long> offsets(List<TopicPartition> partitions, OffsetSpec which) throws InterruptedException {
-        var asked = admin.listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, p -> which)));
+    private ListOffsetsResult ask(Collection<TopicPartition> partitions, OffsetSpec which) {
+        return admin.listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, p -> which)));
+    }
+
+    /** Waits for the offsets. A partition is left out if it has no leader, or if its leader doesn't respond. */
+    private static Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, ListOffsetsResult asked)
+            throws InterruptedException {
         var offsets = new HashMap<TopicPartition, Long>();
         for (var partition : partitions) {
             try {
                 offsets.put(partition, asked.partitionResult(partition).get().offset());
             } catch (ExecutionException e) {
-                offsets.put(partition, null);
+                // its row shows question marks
             }
         }
         return offsets;
