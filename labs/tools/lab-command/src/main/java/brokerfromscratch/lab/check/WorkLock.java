@@ -20,16 +20,18 @@ public final class WorkLock implements AutoCloseable {
 
     private static final long POLL_MS = 20;
     private static final long SILENT_MS = 3_000;
-    private static final WorkLock NONE = new WorkLock(null, null);
+    private static final WorkLock NONE = new WorkLock(null, null, null);
     /** This process must not open these files again: on Linux and macOS, closing any channel of a file releases its lock. */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path file;
-    private final FileChannel channel;
+    private final FileChannel channel;              // null if it locks nothing
+    private final IOException failure;
 
-    private WorkLock(Path file, FileChannel channel) {
+    private WorkLock(Path file, FileChannel channel, IOException failure) {
         this.file = file;
         this.channel = channel;
+        this.failure = failure;
     }
 
     static WorkLock on(Path work) {
@@ -57,7 +59,7 @@ public final class WorkLock implements AutoCloseable {
 
     /**
      * Returns the lock, or empty if somebody else has it. Creates the folder if it's missing. If the folder can't be written to
-     * or its disk has no locks, the result locks nothing, so the caller can continue and report its own problems.
+     * or its disk has no locks, the result locks nothing, and has a {@link #failure}. The caller can continue.
      */
     public static Optional<WorkLock> tryOn(Path folder, String fileName) {
         try {
@@ -65,7 +67,7 @@ public final class WorkLock implements AutoCloseable {
             var file = existing.toRealPath().resolve(fileName);
             return HELD.add(file) ? tryOn(file) : Optional.empty();
         } catch (IOException e) {
-            return Optional.of(NONE);
+            return Optional.of(new WorkLock(null, null, e));
         }
     }
 
@@ -75,7 +77,7 @@ public final class WorkLock implements AutoCloseable {
         try {
             channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             isLocked = channel.tryLock() != null;
-            return isLocked ? Optional.of(new WorkLock(file, channel)) : Optional.empty();
+            return isLocked ? Optional.of(new WorkLock(file, channel, null)) : Optional.empty();
         } catch (OverlappingFileLockException e) {
             return Optional.empty();                     // this process has it under another real path, such as a hard link
         } finally {
@@ -95,10 +97,15 @@ public final class WorkLock implements AutoCloseable {
         }
     }
 
+    /** Returns why the file couldn't be locked, or empty if it could. */
+    public Optional<IOException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
     @Override
     public void close() {
         try {
-            if (this != NONE && channel.isOpen()) {
+            if (channel != null && channel.isOpen()) {
                 release(file, channel);
             }
         } catch (IOException e) {

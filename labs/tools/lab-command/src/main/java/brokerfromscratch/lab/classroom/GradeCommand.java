@@ -8,6 +8,7 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.WorkLock;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -94,15 +95,17 @@ public final class GradeCommand implements Callable<Integer> {
         out = out == null ? inbox.folder().resolve(OUT) : out;
         var sent = inbox.sent(ours(repository));
         try (var alone = GradeBook.lock(out)) {
-            return grade(new Input(course, only, extra, people, inbox, sent), repository, terminal, engines);
+            return grade(new Input(course, only, extra, people, inbox, sent), alone, repository, terminal, engines);
         }
     }
 
-    private int grade(Input input, Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
+    private int grade(Input input, WorkLock lock, Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
             throws IOException, InterruptedException {
         var book = new GradeBook(out, name -> stretchSteps(input.course, name));
         var work = workFolder(repository);
         var runner = new SubmissionRunner(engines, work, savedOutcomes());
+        lock.failure().ifPresent(why -> terminal.say("%s can't be locked (%s).%nGrading continues, but marks can be lost if "
+            + "another run of grade uses this grade book at the same time.", out.resolve(GradeBook.LOCK), why));
         keepOlderTable(terminal);
         try (var files = new OutputFiles(out, terminal)) {
             if (input.people != null) {

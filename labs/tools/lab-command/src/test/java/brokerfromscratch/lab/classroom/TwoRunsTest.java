@@ -108,6 +108,20 @@ class TwoRunsTest {
         whileGrading(() -> assertThat(grade("friday", out)).isZero());
     }
 
+    @Test
+    @DisplayName("is named as a risk by a run that can't lock the grade book, and by no other")
+    void warning() throws Exception {
+        var printed = new ArrayList<Terminal.Said>();
+        command("monday", folder.resolve("other")).grade(small.repository(), Terminal.recording(printed), null);
+        assertThat(printed).noneMatch(line -> line.text().contains("locked"));
+
+        Files.createDirectories(out.resolve(GradeBook.LOCK));
+        command("monday", out).grade(small.repository(), Terminal.recording(printed), null);
+
+        assertThat(printed).extracting(Terminal.Said::text).filteredOn(text -> text.contains("can't be locked")).singleElement()
+            .asString().contains(out.resolve(GradeBook.LOCK).toString(), "marks can be lost");
+    }
+
     /** Runs the action when the first run prints its warning, which is after it has read the book. */
     private void whileGrading(Callable<?> action) throws Exception {
         var done = new ArrayList<Object>();
