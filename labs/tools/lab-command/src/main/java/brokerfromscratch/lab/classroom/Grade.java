@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of one submission, as the grade book stores it.
@@ -33,6 +34,9 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
 
     /** Precedes that number if the project has tasks that we haven't filled in. */
     static final String AROUND_TASKS = "The course provides the code around the tasks, so ";
+
+    /** Begins the note on a hand-in file for an earlier lab. Saved grade books contain these words, too. */
+    static final String MADE_FOR = "The hand-in file was made for lab ";
 
     static final Comparator<Grade> BY_MERIT = Comparator.comparingInt(Grade::rank).thenComparingInt(Grade::rankInTie);
 
@@ -120,6 +124,11 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
         return new Grade(origin, lab, state, scores, steps, failures, notes, copies, tasks, counted);
     }
 
+    Grade withNotes(List<String> first) {
+        var all = Stream.concat(first.stream(), notes.stream()).toList();
+        return new Grade(origin, lab, state, scores, stretch, failures, all, copies, tasks, counted);
+    }
+
     Grade withChecksOf(Grade other) {
         return new Grade(origin, lab, other.state, other.scores, other.stretch, other.failures, notes, copies, tasks, counted);
     }
@@ -168,6 +177,11 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     /** Returns the note that says how much of a small broker is our code, or an empty text. */
     String ourShare() {
         return notes.stream().filter(note -> note.endsWith(PERCENT_OURS)).findFirst().orElse("");
+    }
+
+    /** Returns the note that names the earlier lab for which the file was made, or an empty text. */
+    String madeFor() {
+        return notes.stream().filter(note -> note.startsWith(MADE_FOR)).findFirst().orElse("");
     }
 
     String firstFailure() {

@@ -34,6 +34,8 @@ record GradeSummary(Term term, List<Grade> grades, Terminal terminal) {
             && grades.stream().anyMatch(grade -> grade.origin().equals(row.grade().origin()));
         tellWho("pairs", "", isNew.and(row -> row.people().size() > 1));
         tellWho("copies", "notes on ", isNew.and(row -> !row.copies().isEmpty()));
+        term.rows().stream().filter(isNew.and(row -> !row.grade().madeFor().isEmpty()))
+            .forEach(row -> terminal.tell("other lab", "%s, %s: %s", row.name(), row.grade().lab(), row.grade().madeFor()));
         term.rows().stream().filter(isNew).forEach(this::tellWhoWrote);
         if (term.rows().stream().anyMatch(isNew.and(row -> row.grade().countsTasks()))) {
             terminal.tell("", SameAsOurs.CAUTION);

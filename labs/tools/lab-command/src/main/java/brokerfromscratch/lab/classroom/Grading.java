@@ -67,7 +67,7 @@ final class Grading {
     }
 
     private synchronized void enter(int index, Grade grade) {
-        grades.set(index, grade);
+        grades.set(index, grade.withNotes(submissions.get(index).noteOnLab()));
         saving.accept(grades);
         var filled = ++done * BAR_WIDTH / grades.size();
         var bar = String.valueOf(terminal.showsBlocks() ? Terminal.BLOCK : '#').repeat(filled) + ".".repeat(BAR_WIDTH - filled);

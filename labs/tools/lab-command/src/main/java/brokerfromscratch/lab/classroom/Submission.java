@@ -85,6 +85,13 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
         return TextFiles.inOneLine(given.isEmpty() ? fromFile : given, LONGEST_NAME);
     }
 
+    /** Returns a note if the file was made for an earlier lab. One for a later lab is usual, because it can have homework. */
+    List<String> noteOnLab() {
+        var madeFor = String.valueOf(sheet.lab());
+        var isEarlier = lab != null && madeFor.matches("\\d\\d") && madeFor.compareTo(lab.lab()) < 0;
+        return isEarlier ? List.of(Grade.MADE_FOR + madeFor + ".") : List.of();
+    }
+
     /** Returns {@code 02-segments}, or an empty text. */
     String labName() {
         return lab == null ? "" : lab.folder();

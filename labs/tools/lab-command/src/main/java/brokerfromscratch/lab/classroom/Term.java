@@ -207,11 +207,11 @@ final class Term {
         return ids.size() - Set.copyOf(ids).size();
     }
 
-    /** Returns the notes of a row on whose work it is, on lateness, on our code in it, and on the unjudged tasks. */
+    /** Returns the notes of a row on whose work it is, on its lab, on lateness, on our code in it, and on the unjudged tasks. */
     String notesInTotals(Row row) {
         return row.grade.state() == Grade.State.MISSING ? ""
             : Stream.concat(ofOrigin(row.grade.origin()),
-                    Stream.of(row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
+                    Stream.of(row.grade.madeFor(), row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
                         new SameAsOurs(row.grade.counted()).note()))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" "));
     }
