@@ -26,11 +26,25 @@ final class AuthorMatcher {
      * @param isKnown true if they cannot be mistaken for namesakes: they are in the roster, or a pair
      * @param note    for the instructor; may be empty
      */
-    record Match(List<String> people, boolean isKnown, String note) {
-        static final Match NOBODY = new Match(List.of(), false, "");
+    record Match(List<String> people, boolean isKnown, String note, List<Doubt> doubts) {
+        static final Match NOBODY = new Match(List.of(), false, "", List.of());
 
         Match withNote(String more) {
-            return new Match(people, isKnown, (note + " " + more).strip());
+            return new Match(people, isKnown, (note + " " + more).strip(), doubts);
+        }
+    }
+
+    /**
+     * A name that fits several people in the roster.
+     *
+     * @param person the name of the row that has the mark
+     * @param alias  by which the roster can name a platform's sender; empty if the name was typed
+     */
+    record Doubt(String person, List<String> people, String alias) {
+        /** Returns none, unless there are several people. */
+        static List<Doubt> about(String person, List<Roster.Person> fitting, String alias) {
+            return fitting.size() < 2 ? List.of()
+                : List.of(new Doubt(person, fitting.stream().map(Roster.Person::shown).toList(), alias));
         }
     }
 
@@ -103,21 +117,23 @@ final class AuthorMatcher {
 
     private static Optional<Match> known(List<Roster.Person> people, String note) {
         return people.isEmpty() ? Optional.empty()
-            : Optional.of(new Match(people.stream().map(Roster.Person::shown).toList(), true, note));
+            : Optional.of(new Match(people.stream().map(Roster.Person::shown).toList(), true, note, List.of()));
     }
 
     private Match other(Grade grade) {
         var origin = grade.origin();
+        var label = origin.sender().label();
         if (isAmbiguous(origin)) {
-            return new Match(List.of(origin.sender().label()), false, "The name doesn't identify anyone. In a roster, enter "
-                + origin.sender().label() + " in this person's Alias column.");
+            return new Match(List.of(label), false, "The name doesn't identify anyone. In a roster, enter " + label
+                + " in this person's Alias column.", Doubt.about(label, roster.named(origin.name()), label));
         }
         var name = isCanvas(origin) ? firstNameInCanvas(grade) : origin.name();
         var seen = one(isCanvas(origin) ? others.namedInCanvas(name) : others.get("exact", Names.exact(name)));
         if (seen.isEmpty() && !isCanvas(origin)) {
             others.add(Roster.Person.named(name));
         }
-        return new Match(List.of(seen.isEmpty() ? name : seen.get(0).shown()), false, whyUnknown(name));
+        var shown = seen.isEmpty() ? name : seen.get(0).shown();
+        return new Match(List.of(shown), false, whyUnknown(name), Doubt.about(shown, roster.named(name), label));
     }
 
     private String whyUnknown(String name) {

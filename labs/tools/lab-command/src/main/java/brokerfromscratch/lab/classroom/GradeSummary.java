@@ -25,13 +25,14 @@ record GradeSummary(Term term, List<Grade> grades, Terminal terminal) {
             tellWho("missing", graded + ": ", row -> row.grade().lab().equals(graded)
                 && row.grade().state() == Grade.State.MISSING);
         }
-        var known = term.roster().people().stream().map(Roster.Person::shown).toList();
-        var unknown = term.everybody().stream().filter(person -> !known.contains(person)).toList();
-        if (!known.isEmpty() && !unknown.isEmpty()) {
-            terminal.tell("unknown", "not in the roster: %s", String.join("; ", unknown));
-        }
         Predicate<Term.Row> isNew = row -> grades.stream().anyMatch(grade -> grade.lab().equals(row.grade().lab()))
             && grades.stream().anyMatch(grade -> grade.origin().equals(row.grade().origin()));
+        var sameNames = new SameNames(term, isNew, terminal);
+        var unknown = term.everybody().stream().filter(name -> !term.roster().has(name) && !sameNames.isUnclear(name)).toList();
+        if (!term.roster().people().isEmpty() && !unknown.isEmpty()) {
+            terminal.tell("unknown", "not in the roster: %s", String.join("; ", unknown));
+        }
+        sameNames.tell();
         tellWho("pairs", "", isNew.and(row -> row.people().size() > 1));
         tellWho("copies", "notes on ", isNew.and(row -> !row.copies().isEmpty()));
         term.rows().stream().filter(isNew.and(row -> !row.grade().madeFor().isEmpty()))

@@ -58,7 +58,9 @@ record PartnerMatcher(NameIndex roster, NameIndex others) {
         partners.stream().filter(name -> !roster.isEmpty() && inRoster(name).size() != 1).forEach(name -> notes.add(
             "%s matches %s in the roster: enter it in the right person's Alias column.".formatted(name,
                 inRoster(name).isEmpty() ? "nobody" : "several people")));
-        return new AuthorMatcher.Match(List.copyOf(people), true, String.join(" ", notes).strip());
+        var doubts = new ArrayList<>(sender.doubts());
+        partners.forEach(name -> doubts.addAll(AuthorMatcher.Doubt.about(shown(name), inRoster(name), "")));
+        return new AuthorMatcher.Match(List.copyOf(people), true, String.join(" ", notes).strip(), doubts);
     }
 
     /** Returns the name that fits the sender best. Canvas has no blanks in its names, and puts the first name last. */

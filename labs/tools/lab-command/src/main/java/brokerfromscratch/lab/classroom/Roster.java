@@ -40,6 +40,10 @@ record Roster(List<Person> people, List<String> remarks, Export export) {
         }
     }
 
+    boolean has(String shown) {
+        return people.stream().anyMatch(person -> person.shown.equals(shown));
+    }
+
     /** Returns a detail of each of these people, as in {@code 11 & 12}, or an empty text if the roster has none. */
     String detail(List<String> shown, Function<Person, String> which) {
         var details = shown.stream()

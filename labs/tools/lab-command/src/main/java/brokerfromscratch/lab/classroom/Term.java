@@ -66,6 +66,10 @@ final class Term {
         return people.of(grade.origin()).people();
     }
 
+    List<AuthorMatcher.Doubt> doubtsOf(Row row) {
+        return row.grade.state() == Grade.State.MISSING ? List.of() : people.of(row.grade.origin()).doubts();
+    }
+
     /**
      * Adds the rows for the grades under one name. Those that are known to be from the same person as the best one share its
      * row. The others get their own rows, because they may be from a namesake.
