@@ -16,7 +16,7 @@ import java.util.Set;
 final class AuthorMatcher {
     private final NameIndex roster = new NameIndex();
     private final NameIndex others = new NameIndex();
-    private final PartnerMatcher pairs = new PartnerMatcher(roster, others);
+    private final PartnerMatcher pairs;
     private final Set<String> namesakes = new HashSet<>();
     private final Map<String, Grade> firstOfCanvasId = new HashMap<>();
     private final Map<Grade.Origin, Match> matches = new HashMap<>();
@@ -48,8 +48,12 @@ final class AuthorMatcher {
         }
     }
 
-    AuthorMatcher(Roster known, List<Grade> grades) {
+    AuthorMatcher(Roster known, List<Grade> grades, NameRules rules) {
         known.people().forEach(roster::add);
+        pairs = new PartnerMatcher(roster, others, rules);
+        if (rules != NameRules.RELEASE_22) {
+            pairs.inheritAliasesOfPieces(grades);
+        }
         findNamesakes(grades);
         var ofPairs = grades.stream().map(Grade::origin).filter(pairs::isPair).distinct().toList();
         var senders = grades.stream().filter(each -> each.origin().fromPlatform() || !ofPairs.contains(each.origin())).toList();

@@ -108,11 +108,15 @@ public final class GradeCommand implements Callable<Integer> {
             + "another run of grade uses this grade book at the same time.", out.resolve(GradeBook.LOCK), why));
         keepOlderTable(terminal);
         try (var files = new OutputFiles(out, terminal)) {
+            var stored = book.asStored();
             if (input.people != null) {
                 book.use(input.people);
                 terminal.say("People in the roster: %d", input.people.people().size());
                 input.people.remarks().forEach(remark -> terminal.say("  %s", remark));
             }
+            var before = book.asStored();
+            var moved = MovedMarks.of(stored, files.earlierRules(), before);
+            moved.tell(terminal);                                   // only this run knows them, and it may be interrupted
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 runner.stop();
                 files.close();
@@ -120,7 +124,6 @@ public final class GradeCommand implements Callable<Integer> {
             terminal.say("%s%nYou can stop with Ctrl-C. Run the same command again to continue.%n", WARNING.formatted());
             var submissions = input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked"));
             var scorers = scorers(submissions, input.extra, runner, terminal);
-            var before = book.asStored();
             scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
             var grades = new Grading(submissions, input.inbox.folder().toString(), terminal, run -> save(book, run, files))
                 .run(scorers, jobs);
@@ -132,6 +135,7 @@ public final class GradeCommand implements Callable<Integer> {
             writeImports(grades, term, files, terminal);
             summary.tellWhatCounts(byTasks);
             new MarksReport(term, grades, terminal).tell(before, this::commandFor);
+            moved.tell(terminal);
             return grades.stream().anyMatch(grade -> grade.state() == Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
         } finally {
             Folders.deleteIfPossible(work);

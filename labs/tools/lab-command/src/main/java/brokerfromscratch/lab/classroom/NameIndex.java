@@ -21,6 +21,10 @@ final class NameIndex {
         put("team", person.teams().stream().map(Names::plain), person);
     }
 
+    void addAlias(String alias, Roster.Person person) {
+        put("alias", Stream.of(Names.plain(alias)), person);
+    }
+
     private void put(String kind, Stream<String> keys, Roster.Person person) {
         keys.filter(key -> !key.isEmpty()).distinct()
             .forEach(key -> byKey.computeIfAbsent(List.of(kind, key), any -> new ArrayList<>()).add(person));

@@ -6,10 +6,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Turns names into keys, which are equal if two spellings mean the same person. */
 final class Names {
+    private static final String SEPARATOR = "(?i)[&+/;|]| (and|und|et) ";
+    /** Matches "son of" and "daughter of" as whole words, in English (s/o, d/o) and in Malay (a/l, a/p). */
+    private static final Pattern CHILD_OF = Pattern.compile(
+        "(?i)(?<![\\p{L}\\p{M}\\p{N}'\u2019])([sd]\\h*/\\h*o|a\\h*/\\h*[lp])(?![\\p{L}\\p{M}\\p{N}'\u2019])");
+    /** Stands in for a slash that separates nothing. No name has it, because control characters are removed on reading. */
+    private static final char KEPT_SLASH = '\0';
+
     private Names() {}
 
     /** Ignores case, blanks and signs. {@code Last, First} is the same as {@code First Last}. */
@@ -40,13 +48,26 @@ final class Names {
 
     /**
      * Returns the names in a text such as {@code A & B}. A comma can also follow a last name, so it separates two people only if
-     * one of them is known.
+     * one of them is known. The slash in {@code s/o} does so only if both are known.
      */
-    static List<String> in(String text, Predicate<String> isKnown) {
+    static List<String> in(String text, Predicate<String> isKnown, NameRules rules) {
         if (isKnown.test(text)) {
             return List.of(text);
         }
-        return parts(text, "(?i)[&+/;|]| (and|und|et) ").flatMap(part -> splitAtCommas(part, isKnown)).toList();
+        var names = rules == NameRules.RELEASE_22 ? parts(text, SEPARATOR) : separated(text).flatMap(
+            name -> !isKnown.test(name) && pieces(name).allMatch(isKnown) ? pieces(name) : Stream.of(name));
+        return names.flatMap(part -> splitAtCommas(part, isKnown)).toList();
+    }
+
+    /** Returns the names in a text as far as its signs show them. */
+    static Stream<String> separated(String text) {
+        var marked = CHILD_OF.matcher(text).replaceAll(found -> found.group().replace('/', KEPT_SLASH));
+        return parts(marked, SEPARATOR).map(name -> name.replace(KEPT_SLASH, '/'));
+    }
+
+    /** Returns what stands before and after the slashes of a name. */
+    static Stream<String> pieces(String name) {
+        return parts(name, "/");
     }
 
     /** Splits only if that finds somebody, because one name can have a comma, too. */

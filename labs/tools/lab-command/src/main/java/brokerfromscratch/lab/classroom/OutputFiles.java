@@ -32,6 +32,7 @@ final class OutputFiles implements AutoCloseable {
     private final Path out;
     private final Terminal terminal;
     private final Backups backups;
+    private final NameRules earlierRules;
     private final Map<String, String> hashes = new TreeMap<>();     // guarded by this, like the next two
     private final List<String> reminders = new ArrayList<>();
     private boolean isClosed;
@@ -39,9 +40,10 @@ final class OutputFiles implements AutoCloseable {
     /**
      * The content of {@code book/written.json}.
      *
-     * @param files the hash of what was last written, by the path below {@code --out}
+     * @param files     the hash of what was last written, by the path below {@code --out}
+     * @param nameRules by which those files name people; absent up to release 22
      */
-    record Written(int schema, Map<String, String> files) {}
+    record Written(int schema, Map<String, String> files, NameRules nameRules) {}
 
     /** Opens the folder of a grade book. If it has files, but no record of them, they are all copied. */
     OutputFiles(Path out, Terminal terminal) throws IOException {
@@ -49,11 +51,17 @@ final class OutputFiles implements AutoCloseable {
         this.terminal = terminal;
         this.backups = new Backups(out);
         var written = readRecord();
+        this.earlierRules = written.map(Written::nameRules).orElse(NameRules.RELEASE_22);
         if (written.isPresent()) {
             hashes.putAll(written.get().files);
         } else {
             backUpAll();
         }
+    }
+
+    /** Returns the rules by which the files named people before this run. */
+    NameRules earlierRules() {
+        return earlierRules;
     }
 
     private Path record() {
@@ -70,7 +78,7 @@ final class OutputFiles implements AutoCloseable {
     }
 
     private void writeRecord() throws IOException {
-        TextFiles.write(record(), TextFiles.JSON.writeValueAsBytes(new Written(SCHEMA, hashes)));
+        TextFiles.write(record(), TextFiles.JSON.writeValueAsBytes(new Written(SCHEMA, hashes, NameRules.CURRENT)));
     }
 
     private void backUpAll() throws IOException {

@@ -1,8 +1,10 @@
 package brokerfromscratch.lab.classroom;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param others the people who are not in the roster
  */
-record PartnerMatcher(NameIndex roster, NameIndex others) {
+record PartnerMatcher(NameIndex roster, NameIndex others, NameRules rules) {
     private static final int LONGEST_NAMES = 200;
 
     boolean isPair(Grade.Origin origin) {
@@ -25,11 +27,35 @@ record PartnerMatcher(NameIndex roster, NameIndex others) {
     /** The name of a file or folder can contain anything, so it is a pair only if the roster has all its parts. */
     private List<String> names(Grade.Origin origin) {
         if (!origin.signed().isEmpty() || origin.fromPlatform()) {
-            return Names.in(TextFiles.inOneLine(origin.signed(), LONGEST_NAMES),
-                name -> isInRoster(name) || origin.fromPlatform() && Names.isSame(name, origin.name()));
+            return Names.in(signed(origin),
+                name -> isInRoster(name) || origin.fromPlatform() && Names.isSame(name, origin.name()), rules);
         }
-        var names = Names.in(origin.name(), this::isInRoster);
+        var names = Names.in(origin.name(), this::isInRoster, rules);
         return names.stream().allMatch(name -> roster.named(name).size() == 1) ? names : List.of();
+    }
+
+    private static String signed(Grade.Origin origin) {
+        return TextFiles.inOneLine(origin.signed(), LONGEST_NAMES);
+    }
+
+    /**
+     * Keeps the people whom release 22 found for names such as {@code A s/o B}. It took them for pairs, and told the instructor
+     * to enter {@code A s} and {@code o B} as aliases. A piece that two names share identifies nobody.
+     */
+    void inheritAliasesOfPieces(List<Grade> grades) {
+        var names = new TreeMap<String, String>();                  // one spelling of each
+        grades.stream().flatMap(grade -> Names.separated(signed(grade.origin()))).filter(name -> name.contains("/"))
+            .forEach(name -> names.put(Names.plain(name), name));
+        var pieces = names.values().stream().flatMap(Names::pieces).map(Names::plain).toList();
+        for (var name : names.values().stream().filter(name -> !isInRoster(name)).toList()) {
+            var own = Names.pieces(name).filter(piece -> Collections.frequency(pieces, Names.plain(piece)) == 1).toList();
+            var byPieces = own.stream().flatMap(piece -> roster.named(piece).stream()).distinct().toList();
+            var isAlias = own.stream().anyMatch(piece -> !roster.get("alias", Names.plain(piece)).isEmpty());
+            var found = isAlias ? byPieces : roster.partlyNamed(name);
+            if (found.size() == 1) {
+                roster.addAlias(name, found.get(0));
+            }
+        }
     }
 
     private boolean isInRoster(String name) {

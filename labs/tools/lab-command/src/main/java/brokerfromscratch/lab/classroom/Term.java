@@ -24,6 +24,7 @@ final class Term {
     private static final int NAMES_IN_A_NOTE = 10;
     private static final Comparator<Object> BY_NAME = Collator.getInstance(Locale.ROOT);
 
+    private final List<Grade> grades;
     private final Roster roster;
     private final AuthorMatcher people;
     private final List<Row> rows = new ArrayList<>();
@@ -45,8 +46,9 @@ final class Term {
     }
 
     Term(List<Grade> grades, Roster roster) {
+        this.grades = grades;
         this.roster = roster;
-        this.people = new AuthorMatcher(roster, grades);
+        this.people = new AuthorMatcher(roster, grades, NameRules.CURRENT);
         this.lastLabs = grades.stream()
             .collect(Collectors.toMap(Grade::origin, Grade::lab, BinaryOperator.maxBy(String::compareTo)));
         this.withMostChecks = grades.stream().collect(Collectors.toMap(Grade::lab, grade -> grade,
@@ -62,7 +64,7 @@ final class Term {
             .thenComparing(Row::name, BY_NAME));
     }
 
-    private List<String> peopleOf(Grade grade) {
+    List<String> peopleOf(Grade grade) {
         return people.of(grade.origin()).people();
     }
 
@@ -156,6 +158,11 @@ final class Term {
 
     List<String> everybody() {
         return List.copyOf(byPerson.keySet());
+    }
+
+    /** Returns all grades, even those that share the row of a better one. */
+    List<Grade> grades() {
+        return grades;
     }
 
     Roster roster() {

@@ -1,0 +1,13 @@
+package brokerfromscratch.lab.classroom;
+
+/**
+ * The rules by which names are matched with people. A grade book stores the names as they were sent, so a change of these rules
+ * can move its marks. {@link MovedMarks} needs the earlier rules to find those. The constants' names are saved.
+ */
+enum NameRules {
+    /** Every slash separates two people. */
+    RELEASE_22,
+    RELEASE_23;
+
+    static final NameRules CURRENT = RELEASE_23;
+}
