@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Decides whose work a submission is, in the same way over all weeks: by the roster, or else by its name.
@@ -15,9 +16,11 @@ import java.util.Set;
  */
 final class AuthorMatcher {
     private final NameIndex roster = new NameIndex();
+    private final NameIndex rosterWithStrokes = new NameIndex();     // without the bare names
     private final NameIndex others = new NameIndex();
     private final PartnerMatcher pairs;
-    private final Set<String> namesakes = new HashSet<>();
+    private final Set<String> namesakes;
+    private final Set<String> bareNamesakes;
     private final Map<String, Grade> firstOfCanvasId = new HashMap<>();
     private final Map<Grade.Origin, Match> matches = new HashMap<>();
 
@@ -37,10 +40,14 @@ final class AuthorMatcher {
     /**
      * A name that fits several people in the roster.
      *
-     * @param person the name of the row that has the mark
+     * @param person the name of the row that has the mark. It's one of the people only if it has exactly their spelling
      * @param alias  by which the roster can name a platform's sender; empty if the name was typed
      */
     record Doubt(String person, List<String> people, String alias) {
+        boolean isCredited() {
+            return people.contains(person);
+        }
+
         /** Returns none, unless there are several people. */
         static List<Doubt> about(String person, List<Roster.Person> fitting, String alias) {
             return fitting.size() < 2 ? List.of()
@@ -50,11 +57,14 @@ final class AuthorMatcher {
 
     AuthorMatcher(Roster known, List<Grade> grades, NameRules rules) {
         known.people().forEach(roster::add);
+        known.people().forEach(rosterWithStrokes::add);
         pairs = new PartnerMatcher(roster, others, rules);
         if (rules != NameRules.RELEASE_22) {
+            known.people().forEach(roster::addBare);
             pairs.inheritAliasesOfPieces(grades);
         }
-        findNamesakes(grades);
+        namesakes = namesakes(grades, Names::plain);
+        bareNamesakes = namesakes(grades, Names::bare);
         var ofPairs = grades.stream().map(Grade::origin).filter(pairs::isPair).distinct().toList();
         var senders = grades.stream().filter(each -> each.origin().fromPlatform() || !ofPairs.contains(each.origin())).toList();
         senders.stream().filter(grade -> !isCanvas(grade.origin())).forEach(this::findSender);
@@ -85,16 +95,19 @@ final class AuthorMatcher {
         return matches.get(origin);
     }
 
-    private void findNamesakes(List<Grade> grades) {
+    /** Returns the keys that the names of several senders have. */
+    private static Set<String> namesakes(List<Grade> grades, UnaryOperator<String> key) {
+        var namesakes = new HashSet<String>();
         var ids = new HashMap<String, String>();
         for (var grade : grades.stream().filter(each -> each.origin().fromPlatform()).toList()) {
             var origin = grade.origin();
             var whereIdsStay = isCanvas(origin) ? "" : grade.download();
             var id = origin.sender().id();
-            if (!ids.computeIfAbsent(whereIdsStay + "/" + Names.plain(origin.name()), any -> id).equals(id)) {
-                namesakes.add(Names.plain(origin.name()));
+            if (!ids.computeIfAbsent(whereIdsStay + "/" + key.apply(origin.name()), any -> id).equals(id)) {
+                namesakes.add(key.apply(origin.name()));
             }
         }
+        return namesakes;
     }
 
     private static boolean isCanvas(Grade.Origin origin) {
@@ -106,13 +119,21 @@ final class AuthorMatcher {
     }
 
     private Optional<Match> inRoster(Grade.Origin origin) {
-        var named = isCanvas(origin) ? roster.namedInCanvas(origin.name()) : roster.named(origin.name());
+        var index = origin.fromPlatform() && bareNamesakes.contains(Names.bare(origin.name())) ? rosterWithStrokes : roster;
+        var named = isCanvas(origin) ? index.namedInCanvas(origin.name()) : index.named(origin.name());
         var withId = isCanvas(origin) ? roster.get("id", origin.sender().id()) : List.<Roster.Person>of();
         return known(one(roster.get("alias", Names.plain(origin.sender().label()))), "")
             .or(() -> known(one(named.stream().filter(withId::contains).toList()), ""))
-            .or(() -> known(isAmbiguous(origin) ? List.of() : one(named), ""))
+            .or(() -> known(isAmbiguous(origin) ? List.of() : one(named), "").map(match -> withLookalikes(origin, match)))
             .or(() -> known(roster.get("team", Names.plain(origin.name())), ""))
             .or(() -> known(named.isEmpty() ? one(withId) : List.of(), "Found by the id; Canvas has " + origin.name() + "."));
+    }
+
+    /** Only a typed name is in doubt, because a platform has the same spelling as its roster. */
+    private Match withLookalikes(Grade.Origin origin, Match match) {
+        var fitting = roster.withLookalikes(roster.named(origin.name()), origin.name());
+        return origin.fromPlatform() ? match
+            : new Match(match.people, match.isKnown, match.note, Doubt.about(match.people.get(0), fitting, ""));
     }
 
     private static List<Roster.Person> one(List<Roster.Person> found) {

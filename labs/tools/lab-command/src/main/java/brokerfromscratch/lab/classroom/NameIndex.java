@@ -21,6 +21,17 @@ final class NameIndex {
         put("team", person.teams().stream().map(Names::plain), person);
     }
 
+    /** Lets an added person be found by the {@link Names#bare} form of their name, too. */
+    void addBare(Roster.Person person) {
+        var name = person.name();
+        var keys = Stream.concat(Stream.of(name), Names.turned(name).stream()).map(Names::bare).toList();
+        put("bare", Stream.concat(keys.stream(), person.aliases().stream().map(Names::bare)), person);
+        if (!Names.bare(name).equals(Names.plain(name))) {
+            put("lookalike", keys.stream(), person);
+        }
+        put("word", Names.plainWords(name).stream().map(Names::bare).filter(word -> !get("word", word).contains(person)), person);
+    }
+
     void addAlias(String alias, Roster.Person person) {
         put("alias", Stream.of(Names.plain(alias)), person);
     }
@@ -46,15 +57,27 @@ final class NameIndex {
     /** Returns those whose names have all words of this one, which may be only a first name. */
     List<Roster.Person> partlyNamed(String name) {
         var words = Names.plainWords(name);
-        return get("word", words.get(0)).stream().filter(person -> Names.plainWords(person.name()).containsAll(words)).toList();
+        return get("word", words.get(0)).stream()
+            .filter(person -> words.stream().allMatch(word -> get("word", word).contains(person))).toList();
     }
 
     List<Roster.Person> namedInCanvas(String name) {
         return firstOf(name, "turned", "plain", "alias");
     }
 
+    /** Adds those who would type their name like this on an English keyboard, unless an alias has settled whose name it is. */
+    List<Roster.Person> withLookalikes(List<Roster.Person> found, String name) {
+        var all = Stream.concat(found.stream(), get("lookalike", Names.plain(name)).stream()).distinct().toList();
+        var withAlias = all.stream().filter(person -> person.aliases().contains(name)).toList();
+        return all.equals(found) || withAlias.isEmpty() ? all : withAlias;
+    }
+
+    /** A missing stroke is as likely as a missing accent, so only the exact spelling wins against a lookalike. */
     private List<Roster.Person> firstOf(String name, String... kinds) {
         var key = Names.plain(name);
-        return Stream.of(kinds).map(kind -> get(kind, key)).filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
+        return Stream.of(kinds).map(kind -> get(kind, key)).filter(found -> !found.isEmpty()).findFirst()
+            .map(found -> found.stream().anyMatch(person -> Names.isSpelledAs(person.name(), name)) ? found
+                : withLookalikes(found, name))
+            .orElseGet(() -> get("bare", Names.bare(name)));
     }
 }

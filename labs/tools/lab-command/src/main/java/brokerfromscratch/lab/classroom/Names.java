@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns names into keys, which are equal if two spellings mean the same person. */
@@ -17,6 +19,13 @@ final class Names {
         "(?i)(?<![\\p{L}\\p{M}\\p{N}'\u2019])([sd]\\h*/\\h*o|a\\h*/\\h*[lp])(?![\\p{L}\\p{M}\\p{N}'\u2019])");
     /** Stands in for a slash that separates nothing. No name has it, because control characters are removed on reading. */
     private static final char KEPT_SLASH = '\0';
+
+    /** Finds the plain letters in Unicode's name of a letter, as in LATIN SMALL LETTER O WITH STROKE. */
+    private static final Pattern LATIN =
+        Pattern.compile("LATIN SMALL (?:LETTER|LIGATURE) (?:DOTLESS |OPEN )?([A-Z]{1,2})(?: WITH .+)?");
+    /** Thorn, eth, eng and schwa, whose names don't show that; and two apostrophes that Unicode counts as letters. */
+    private static final Map<Character, String> OTHER_LETTERS =
+        Map.of('\u00fe', "th", '\u00f0', "d", '\u014b', "n", '\u0259', "e", '\u02bb', "", '\u02bc', "");
 
     private Names() {}
 
@@ -30,13 +39,36 @@ final class Names {
         return Normalizer.normalize(exact(name), Normalizer.Form.NFD).replaceAll("\\p{M}", "").replace("\u00df", "ss");
     }
 
+    /** Also replaces the letters that have no accent to remove, such as an o with a stroke, as an English keyboard does. */
+    static String bare(String name) {
+        return plain(name).codePoints().mapToObj(Names::bare).collect(Collectors.joining());
+    }
+
+    private static String bare(int letter) {
+        var text = Character.toString(letter);
+        if (letter <= 'z') {
+            return text;
+        }
+        var latin = LATIN.matcher(String.valueOf(Character.getName(letter)));
+        return latin.matches() ? latin.group(1).toLowerCase(Locale.ROOT) : OTHER_LETTERS.getOrDefault(text.charAt(0), text);
+    }
+
     /** Returns the plain keys with the last name first, as Canvas writes it, wherever the last name begins. */
     static List<String> turned(String name) {
+        return exactlyTurned(name).stream().map(Names::plain).toList();
+    }
+
+    /** Returns true if both have the same letters and accents. The last name may come first. */
+    static boolean isSpelledAs(String name, String other) {
+        return exact(name).equals(exact(other)) || exactlyTurned(name).contains(exact(other));
+    }
+
+    private static List<String> exactlyTurned(String name) {
         var words = new ArrayList<>(words(name));
         var keys = new ArrayList<String>();
         for (int i = 1; i < words.size(); i++) {
             Collections.rotate(words, 1);
-            keys.add(plain(String.join("", words)));
+            keys.add(String.join("", words));
         }
         return keys;
     }

@@ -85,7 +85,8 @@ record PartnerMatcher(NameIndex roster, NameIndex others, NameRules rules) {
             "%s matches %s in the roster: enter it in the right person's Alias column.".formatted(name,
                 inRoster(name).isEmpty() ? "nobody" : "several people")));
         var doubts = new ArrayList<>(sender.doubts());
-        partners.forEach(name -> doubts.addAll(AuthorMatcher.Doubt.about(shown(name), inRoster(name), "")));
+        partners.forEach(name -> doubts.addAll(
+            AuthorMatcher.Doubt.about(shown(name), roster.withLookalikes(inRoster(name), name), "")));
         return new AuthorMatcher.Match(List.copyOf(people), true, String.join(" ", notes).strip(), doubts);
     }
 

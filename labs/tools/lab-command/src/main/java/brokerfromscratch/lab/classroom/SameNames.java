@@ -15,7 +15,7 @@ record SameNames(Term term, Predicate<Term.Row> isNew, Terminal terminal) {
     /** Returns true if this row of the totals belongs to nobody because its name fits several people in the roster. */
     boolean isUnclear(String person) {
         return term.rowsOf(person).stream().flatMap(row -> term.doubtsOf(row).stream())
-            .anyMatch(doubt -> doubt.person().equals(person));
+            .anyMatch(doubt -> doubt.person().equals(person) && !doubt.isCredited());
     }
 
     void tell() {
@@ -37,8 +37,13 @@ record SameNames(Term term, Predicate<Term.Row> isNew, Terminal terminal) {
     }
 
     private void tell(AuthorMatcher.Doubt doubt, String lab) {
-        tell(lab, "%s fits several people in the roster, so it counts for none of them: %s"
-            .formatted(doubt.person(), String.join("; ", doubt.people())));
+        if (doubt.isCredited()) {
+            tell(lab, "a file counts for %s, but may be from %s, who is missing"
+                .formatted(doubt.person(), String.join(" or ", missing(doubt, lab))));
+        } else {
+            tell(lab, "%s fits several people in the roster, so it counts for none of them: %s"
+                .formatted(doubt.person(), String.join("; ", doubt.people())));
+        }
         if (!doubt.alias().isEmpty()) {
             terminal.tell("", "In the roster, enter %s in the right person's Alias column.", doubt.alias());
         }
@@ -50,7 +55,8 @@ record SameNames(Term term, Predicate<Term.Row> isNew, Terminal terminal) {
 
     /** An old file stays in the grade book, but it no longer matters once everybody has a new one. */
     private boolean isOpen(AuthorMatcher.Doubt doubt, Term.Row row) {
-        return isNew.test(row) || !missing(doubt, row.grade().lab()).isEmpty();
+        var isAnybodyMissing = !missing(doubt, row.grade().lab()).isEmpty();
+        return doubt.isCredited() ? isNew.test(row) && isAnybodyMissing : isNew.test(row) || isAnybodyMissing;
     }
 
     private List<String> missing(AuthorMatcher.Doubt doubt, String lab) {

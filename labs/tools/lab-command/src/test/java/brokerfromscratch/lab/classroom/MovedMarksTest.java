@@ -38,6 +38,14 @@ class MovedMarksTest {
         assertThat(movedByNextRun()).isEmpty();
     }
 
+    @Test
+    @DisplayName("is named if its name now fits two people in the roster")
+    void letters() throws Exception {
+        store(SampleClass.of(typed("Bjorn A", 1)).withRoster(folder, "Bj\u00f8rn A", "Bj\u00f6rn A"));
+
+        assertThat(movedByNextRun()).containsExactly("02-segments, 1.zip (1 of 9): from Bj\u00f6rn A to Bjorn A");
+    }
+
     private void store(SampleClass sample) throws IOException {
         var book = new GradeBook(folder.resolve("grades"), lab -> List.of());
         book.use(sample.roster());
