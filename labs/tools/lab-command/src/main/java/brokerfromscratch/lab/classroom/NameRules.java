@@ -5,7 +5,7 @@ package brokerfromscratch.lab.classroom;
  * can move its marks. {@link MovedMarks} needs the earlier rules to find those. The constants' names are saved.
  */
 enum NameRules {
-    /** Every slash separates two people, and letters with a stroke match only themselves. */
+    /** Every slash or plus sign separates two people, and letters with a stroke match only themselves. */
     RELEASE_22,
     RELEASE_23;
 

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 
 /** Turns names into keys, which are equal if two spellings mean the same person. */
 final class Names {
-    private static final String SEPARATOR = "(?i)[&+/;|]| (and|und|et) ";
+    private static final String SEPARATOR = "(?i)[&/;|]| (and|und|et) ";
+    private static final String PLUS = "\\+";
+    private static final String ADDRESS = "[\\w.+-]+@[\\w.-]+";
     /** Matches "son of" and "daughter of" as whole words, in English (s/o, d/o) and in Malay (a/l, a/p). */
     private static final Pattern CHILD_OF = Pattern.compile(
         "(?i)(?<![\\p{L}\\p{M}\\p{N}'\u2019])([sd]\\h*/\\h*o|a\\h*/\\h*[lp])(?![\\p{L}\\p{M}\\p{N}'\u2019])");
@@ -86,7 +88,7 @@ final class Names {
         if (isKnown.test(text)) {
             return List.of(text);
         }
-        var names = rules == NameRules.RELEASE_22 ? parts(text, SEPARATOR) : separated(text).flatMap(
+        var names = rules == NameRules.RELEASE_22 ? parts(text, SEPARATOR + "|" + PLUS) : separated(text).flatMap(
             name -> !isKnown.test(name) && pieces(name).allMatch(isKnown) ? pieces(name) : Stream.of(name));
         return names.flatMap(part -> splitAtCommas(part, isKnown)).toList();
     }
@@ -94,7 +96,8 @@ final class Names {
     /** Returns the names in a text as far as its signs show them. */
     static Stream<String> separated(String text) {
         var marked = CHILD_OF.matcher(text).replaceAll(found -> found.group().replace('/', KEPT_SLASH));
-        return parts(marked, SEPARATOR).map(name -> name.replace(KEPT_SLASH, '/'));
+        return parts(marked, SEPARATOR).map(part -> part.replace(KEPT_SLASH, '/'))
+            .flatMap(part -> part.matches(ADDRESS) ? Stream.of(part) : parts(part, PLUS));
     }
 
     /** Returns what stands before and after the slashes of a name. */

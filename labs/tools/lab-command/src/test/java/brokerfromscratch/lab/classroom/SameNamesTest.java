@@ -69,6 +69,16 @@ class SameNamesTest {
     }
 
     @Test
+    @DisplayName("can be replaced by addresses with a plus sign, which otherwise joins a pair")
+    void plusInAddress() {
+        var sent = SampleClass.of(typed("a+1@example.org", 1), typed("a+2@example.org & B", 2),
+            typed("c@example.org+d@example.org", 3));
+
+        assertThat(sent.totals()).containsExactly("a+1@example.org 1", "a+2@example.org 2", "B 2", "c@example.org 3",
+            "d@example.org 3");
+    }
+
+    @Test
     @DisplayName("isn't suspected if both of a pair hand in, or if somebody in the roster hands in twice")
     void ordinary() throws IOException {
         assertThat(SampleClass.of(typed("A & B", 1), typed("B & A", 2), typed("C", 3)).summary()).doesNotContain("same name");
