@@ -5,13 +5,15 @@ import brokerfromscratch.lab.Terminal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
-import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.DescribeLogDirsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -23,35 +25,56 @@ import org.apache.kafka.common.TopicPartitionInfo;
 /** Asks a cluster for its brokers, topics and partitions, and prints them. */
 final class Look {
     private final Admin admin;
+    private final Admin impatient;
 
-    Look(Admin admin) {
+    /**
+     * A client without an idle connection sends its request to any broker, and a paused one would use up all its time.
+     *
+     * @param impatient a second client, which soon tries another broker, but may never get a response from a slow cluster
+     */
+    Look(Admin admin, Admin impatient) {
         this.admin = admin;
+        this.impatient = impatient;
     }
 
     /** Prints the state of the cluster. */
     void tell(Terminal terminal) throws InterruptedException {
-        var cluster = admin.describeCluster();
+        var cluster = describeCluster();
         var brokers = answer(cluster.nodes());
         tell(cluster, brokers, terminal);
+        var folders = admin.describeLogDirs(brokers.stream().map(Node::id).toList());
+        awaitAny(folders.descriptions().values());          // leaves an idle connection to a broker that responds
         var names = answer(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         var topics = new TreeMap<>(answer(admin.describeTopics(names).allTopicNames()));
         terminal.say("");
         terminal.say(topics.isEmpty() ? "no topics" : "topics: %d", topics.size());
-        tell(topics.values(), brokers, terminal);
+        tell(topics.values(), folders, terminal);
+    }
+
+    private DescribeClusterResult describeCluster() throws InterruptedException {
+        var first = admin.describeCluster();
+        var second = impatient.describeCluster();
+        awaitAny(List.of(first.nodes(), second.nodes()));
+        return first.nodes().isDone() ? first : second;
+    }
+
+    private static void awaitAny(Collection<? extends KafkaFuture<?>> futures) throws InterruptedException {
+        var done = new CountDownLatch(Math.min(1, futures.size()));
+        futures.forEach(future -> future.whenComplete((result, failure) -> done.countDown()));
+        done.await();
     }
 
     /**
-     * Waits only once for dead brokers: the first two requests time out together, and the third goes only to leaders that
-     * have responded. The order matters: if its connection is busy, the client may ask a paused broker for the leaders.
+     * Waits only once for dead brokers: the sizes and the starts time out together, and only leaders that have responded are
+     * asked for the ends. Asking for both offsets together would send one request for the leaders to any broker.
      */
-    private void tell(Collection<TopicDescription> topics, Collection<Node> brokers, Terminal terminal)
+    private void tell(Collection<TopicDescription> topics, DescribeLogDirsResult folders, Terminal terminal)
             throws InterruptedException {
         var partitions = topics.stream()
             .flatMap(topic -> topic.partitions().stream().map(p -> new TopicPartition(topic.name(), p.partition()))).toList();
-        var askedStarts = ask(partitions, OffsetSpec.earliest());
-        var sizes = sizes(brokers);
-        var starts = offsets(partitions, askedStarts);
-        var ends = offsets(starts.keySet(), ask(starts.keySet(), OffsetSpec.latest()));
+        var starts = offsets(partitions, OffsetSpec.earliest());
+        var ends = offsets(starts.keySet(), OffsetSpec.latest());
+        var sizes = sizes(folders);
         topics.forEach(topic -> tell(topic, starts, ends, sizes, terminal));
     }
 
@@ -81,13 +104,10 @@ final class Look {
             end == null ? "?" : end, count, size == null ? "" : "  %9s".formatted(inWords(size)));
     }
 
-    private ListOffsetsResult ask(Collection<TopicPartition> partitions, OffsetSpec which) {
-        return admin.listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, p -> which)));
-    }
-
-    /** Waits for the offsets. A partition is left out if it has no leader, or if its leader doesn't respond. */
-    private static Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, ListOffsetsResult asked)
+    /** A partition is left out if it has no leader, or if its leader doesn't respond. */
+    private Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which)
             throws InterruptedException {
+        var asked = admin.listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, p -> which)));
         var offsets = new HashMap<TopicPartition, Long>();
         for (var partition : partitions) {
             try {
@@ -100,10 +120,10 @@ final class Look {
     }
 
     /** Returns the size of the largest replica of each partition. Empty if a broker does not support the request. */
-    private Map<TopicPartition, Long> sizes(Collection<Node> brokers) throws InterruptedException {
+    private static Map<TopicPartition, Long> sizes(DescribeLogDirsResult asked) throws InterruptedException {
         var sizes = new HashMap<TopicPartition, Long>();
         try {
-            var folders = admin.describeLogDirs(brokers.stream().map(Node::id).toList()).allDescriptions().get();
+            var folders = asked.allDescriptions().get();
             folders.values().forEach(byPath -> byPath.values().forEach(folder -> folder.replicaInfos()
                 .forEach((partition, replica) -> sizes.merge(partition, replica.size(), Math::max))));
         } catch (ExecutionException e) {

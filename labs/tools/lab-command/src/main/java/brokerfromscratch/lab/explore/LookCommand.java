@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
     "It's an ordinary Kafka client, so it works with any Kafka broker."})
 public final class LookCommand implements Callable<Integer> {
     private static final int PATIENCE_MS = 5_000;
+    private static final int SHORT_PATIENCE_MS = 1_000;
 
     @Spec
     private CommandSpec spec;
@@ -35,12 +36,15 @@ public final class LookCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         requireAddress();
         requireListener(bootstrap, "--bootstrap");
-        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", PATIENCE_MS,
-            "default.api.timeout.ms", PATIENCE_MS);
-        try (var admin = Admin.create(settings)) {
-            new Look(admin).tell(Terminal.ofThisProcess());
+        try (var admin = client(PATIENCE_MS); var impatient = client(SHORT_PATIENCE_MS)) {
+            new Look(admin, impatient).tell(Terminal.ofThisProcess());
         }
         return 0;
+    }
+
+    private Admin client(int requestTimeoutMs) {
+        return Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrap, "request.timeout.ms", requestTimeoutMs,
+            "default.api.timeout.ms", PATIENCE_MS));
     }
 
     private void requireAddress() {

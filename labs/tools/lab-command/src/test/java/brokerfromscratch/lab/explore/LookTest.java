@@ -33,25 +33,40 @@ class LookTest {
     private static final List<Node> BROKERS = List.of(new Node(0, "127.0.0.1", 1), new Node(1, "127.0.0.1", 2));
     private static final List<String> TOPICS = List.of("a", "b", "c");
 
+    private final List<Terminal.Said> printed = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
     private int timeoutsWaited;
 
     @Test
     @DisplayName("waits for one timeout in all, and shows the offsets that the other broker has")
     void waitsOnce() throws InterruptedException {
-        var printed = new ArrayList<Terminal.Said>();
-        var admin = (Admin) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Admin.class},
-            (self, method, arguments) -> respond(method.getName(), method.getReturnType(), arguments));
-
-        new Look(admin).tell(Terminal.recording(printed));
+        new Look(client(done(BROKERS)), client(new KafkaFutureImpl<>())).tell(Terminal.recording(printed));
 
         assertThat(timeoutsWaited).isOne();
         assertThat(printed.stream().map(line -> line.text().strip().replaceAll(" +", " ")))
             .containsSubsequence(TOPICS.stream().flatMap(topic -> Stream.of(topic, "0 0 0,1 3 10 7", "1 1 0,1 ? ? ?")).toList());
     }
 
-    private Object respond(String call, Class<?> type, Object[] arguments) throws ReflectiveOperationException {
+    @Test
+    @DisplayName("doesn't wait for a first request that hangs, and connects to all brokers before it asks for the topics")
+    void paused() throws InterruptedException {
+        new Look(client(timingOut()), client(done(BROKERS))).tell(Terminal.recording(printed));
+
+        assertThat(timeoutsWaited).isOne();
+        assertThat(printed).extracting(Terminal.Said::text).contains("topics: 3");
+        assertThat(calls).containsSubsequence("describeLogDirs", "listTopics");
+    }
+
+    private Admin client(KafkaFuture<?> brokers) {
+        return (Admin) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Admin.class},
+            (self, method, arguments) -> respond(method.getName(), method.getReturnType(), arguments, brokers));
+    }
+
+    private Object respond(String call, Class<?> type, Object[] arguments, KafkaFuture<?> brokers)
+            throws ReflectiveOperationException {
+        calls.add(call);
         return switch (call) {
-            case "describeCluster" -> result(type, done(BROKERS), done(BROKERS.get(0)), done("id"), null);
+            case "describeCluster" -> result(type, brokers, done(BROKERS.get(0)), done("id"), null);
             case "listTopics" -> result(type, done(TOPICS.stream()
                 .collect(Collectors.toMap(name -> name, name -> new TopicListing(name, Uuid.ZERO_UUID, false)))));
             case "describeTopics" -> result(type, null, TOPICS.stream().collect(Collectors.toMap(name -> name, this::topic)));
@@ -66,11 +81,11 @@ class LookTest {
             BROKERS.stream().map(leader -> new TopicPartitionInfo(leader.id(), leader, BROKERS, BROKERS)).toList()));
     }
 
-    /** Counts as a wait immediately, because the result hides this future behind one of its own. */
+    /** The result hides this future behind one of its own, so the test can only see when its timeout begins. */
     private KafkaFuture<Object> logDirsOfDeadBroker() {
+        assertThat(timeoutsWaited).as("timeouts before the request for sizes").isZero();
         var failed = new KafkaFutureImpl<>();
         failed.completeExceptionally(new TimeoutException());
-        timeoutsWaited++;
         return failed;
     }
 
