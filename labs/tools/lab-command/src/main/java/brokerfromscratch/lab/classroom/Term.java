@@ -24,6 +24,7 @@ final class Term {
     private static final int NAMES_IN_A_NOTE = 10;
     private static final Comparator<Object> BY_NAME = Collator.getInstance(Locale.ROOT);
 
+    private final List<Grade> grades;
     private final Roster roster;
     private final AuthorMatcher people;
     private final List<Row> rows = new ArrayList<>();
@@ -45,8 +46,9 @@ final class Term {
     }
 
     Term(List<Grade> grades, Roster roster) {
+        this.grades = grades;
         this.roster = roster;
-        this.people = new AuthorMatcher(roster, grades);
+        this.people = new AuthorMatcher(roster, grades, NameRules.CURRENT);
         this.lastLabs = grades.stream()
             .collect(Collectors.toMap(Grade::origin, Grade::lab, BinaryOperator.maxBy(String::compareTo)));
         this.withMostChecks = grades.stream().collect(Collectors.toMap(Grade::lab, grade -> grade,
@@ -62,8 +64,12 @@ final class Term {
             .thenComparing(Row::name, BY_NAME));
     }
 
-    private List<String> peopleOf(Grade grade) {
+    List<String> peopleOf(Grade grade) {
         return people.of(grade.origin()).people();
+    }
+
+    List<AuthorMatcher.Doubt> doubtsOf(Row row) {
+        return row.grade.state() == Grade.State.MISSING ? List.of() : people.of(row.grade.origin()).doubts();
     }
 
     /**
@@ -154,6 +160,11 @@ final class Term {
         return List.copyOf(byPerson.keySet());
     }
 
+    /** Returns all grades, even those that share the row of a better one. */
+    List<Grade> grades() {
+        return grades;
+    }
+
     Roster roster() {
         return roster;
     }
@@ -207,11 +218,11 @@ final class Term {
         return ids.size() - Set.copyOf(ids).size();
     }
 
-    /** Returns the notes of a row on whose work it is, on lateness, on our code in it, and on the unjudged tasks. */
+    /** Returns the notes of a row on whose work it is, on its lab, on lateness, on our code in it, and on the unjudged tasks. */
     String notesInTotals(Row row) {
         return row.grade.state() == Grade.State.MISSING ? ""
             : Stream.concat(ofOrigin(row.grade.origin()),
-                    Stream.of(row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
+                    Stream.of(row.grade.madeFor(), row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
                         new SameAsOurs(row.grade.counted()).note()))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" "));
     }
