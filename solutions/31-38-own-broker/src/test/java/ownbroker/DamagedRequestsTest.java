@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.compress.Compression;
@@ -72,9 +73,15 @@ class DamagedRequestsTest {
     private List<byte[]> damagedCopies(byte[] request, int at) {
         var withNoise = request.clone();
         withNoise[at] = (byte) random.nextInt();
-        return List.of(withNoise, Arrays.copyOf(request, at),
+        return Stream.of(withNoise, Arrays.copyOf(request, at),
             ByteBuffer.wrap(request.clone()).putInt(at, Integer.MAX_VALUE - random.nextInt(8)).array(),
-            ByteBuffer.wrap(request.clone()).putInt(at, EXTREMES[random.nextInt(EXTREMES.length)]).array());
+            ByteBuffer.wrap(request.clone()).putInt(at, EXTREMES[random.nextInt(EXTREMES.length)]).array())
+            .filter(damaged -> !isFetch(damaged)).toList();
+    }
+
+    /** Noise in the API key can make a valid Fetch, which rightly waits as long as its random bytes say. */
+    private static boolean isFetch(byte[] request) {
+        return request.length >= Short.BYTES && ByteBuffer.wrap(request).getShort() == ApiKeys.FETCH.id;
     }
 
     /** Returns one request of each kind that goes into the journal. */
