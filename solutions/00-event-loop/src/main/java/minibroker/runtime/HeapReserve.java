@@ -1,29 +1,53 @@
 package minibroker.runtime;
 
+import java.lang.ref.WeakReference;
+
 /**
  * Keeps a small part of the heap free. When the heap is full, Java throws at whichever code allocates next, which may be the
- * event loop or the quorum. So work that collects memory over many turns calls {@link #require}, and is the first to fail.
+ * event loop or the quorum. So work that collects memory over many turns has an object of this class, and is the first to fail.
  */
 public final class HeapReserve {
     /** The collector G1 divides the heap into regions of at least 1 MiB, and can't use the last few. */
     private static final long LEAST_BYTES = 4 << 20;
     private static final int PARTS_OF_THE_HEAP = 32;
+    private static final long MARGIN_BYTES = 1 << 20;
 
-    private HeapReserve() {}
+    private final long reserveBytes;
+
+    /** Begins to watch some work. If the heap is nearly full already, the work may still take a little of the rest. */
+    public HeapReserve() {
+        var usualBytes = LEAST_BYTES + Runtime.getRuntime().maxMemory() / PARTS_OF_THE_HEAP;
+        if (freeBytes() < usualBytes) {
+            collectGarbage();
+        }
+        this.reserveBytes = Math.min(usualBytes, freeBytes() - 2 * MARGIN_BYTES);
+    }
+
+    /** Throws an {@link OutOfMemoryError} if the reserve isn't free. */
+    public void require() {
+        if (!isFree(reserveBytes)) {
+            throw new OutOfMemoryError("only " + (freeBytes() >> 10) + " KiB of the heap are left");
+        }
+    }
+
+    /** Returns true if state may grow by this much. Ask before writing a record, because its replay must not fail. */
+    public static boolean hasRoomFor(long bytes) {
+        return isFree(LEAST_BYTES + bytes);
+    }
 
     /**
-     * Returns if the reserve is free. After a collection it asks for one part more, so that the next call needs none.
-     *
-     * @throws OutOfMemoryError if it isn't
+     * Collects the garbage if necessary, and then asks for a margin, so that the next call needn't collect again. Returns true if
+     * the JVM doesn't let us find out.
      */
-    public static void require() {
-        var partBytes = Runtime.getRuntime().maxMemory() / PARTS_OF_THE_HEAP;
-        if (freeBytes() < LEAST_BYTES + partBytes) {
-            System.gc();                                        // until then, garbage counts as used
-            if (freeBytes() < LEAST_BYTES + 2 * partBytes) {
-                throw new OutOfMemoryError("only " + (freeBytes() >> 10) + " KiB of the heap are left");
-            }
-        }
+    private static boolean isFree(long bytes) {
+        return freeBytes() >= bytes || !collectGarbage() || freeBytes() >= bytes + MARGIN_BYTES;
+    }
+
+    /** Returns false if the JVM ignores the request, as with {@code -XX:+DisableExplicitGC}. */
+    private static boolean collectGarbage() {
+        var garbage = new WeakReference<>(new Object());
+        System.gc();
+        return garbage.get() == null;
     }
 
     private static long freeBytes() {

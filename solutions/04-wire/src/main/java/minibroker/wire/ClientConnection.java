@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import minibroker.runtime.Connection;
 import minibroker.runtime.FrameHandler;
+import minibroker.runtime.HeapReserve;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -49,12 +50,13 @@ final class ClientConnection implements FrameHandler {
         RequestContext context;
         AbstractRequest request;
         ApiHandler handler;
+        Optional<HeapReserve> reserve;
         var start = frame.position();
-        var frameBytes = frame.remaining();
         try {
             var head = RequestHead.read(frame);
             handler = table.handlerFor(head);
             checkSize(head.api(), frame.remaining());
+            reserve = RequestGuard.reserveFor(head.api(), frame.remaining());
             context = contextOf(head);
             request = context.parseRequest(frame).request;
         } catch (RuntimeException | OutOfMemoryError e) {        // 8 MB of names become 200 MB of objects
@@ -63,7 +65,7 @@ final class ClientConnection implements FrameHandler {
         }
         rememberClient(request);
         var reply = new RequestGuard(connection, context, new PendingResponse(this, connection, context, request));
-        reply.begin(frameBytes, () -> handler.handle(new ApiContext(context, access.get()), request, reply));
+        reply.begin(reserve, () -> handler.handle(new ApiContext(context, access.get()), request, reply));
     }
 
     /** Returns the kind and the version that a frame begins with, even if the rest of its header cannot be read. */

@@ -3,8 +3,10 @@ package minibroker.wire;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import minibroker.runtime.Connection;
 import minibroker.runtime.HeapReserve;
 import org.apache.kafka.common.errors.ApiException;
@@ -28,21 +30,19 @@ import org.slf4j.LoggerFactory;
 public final class RequestGuard implements Responder {
     /** The connection's logger, because the learner's project turns on only that one. */
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
-    /** A request with more bytes or steps may fill the heap, so it must leave the {@link HeapReserve} free while it waits. */
-    private static final int FEW_BYTES = 64 << 10;
-    private static final int FEW_STEPS = 32;
-    /** Records take no heap, and they should keep flowing even if other state has nearly filled it. */
+    /** A request with more bytes or steps may fill the heap, so it must leave a {@link HeapReserve} free while it waits. */
+    private static final int FEW_BYTES = 8 << 10;
+    private static final int FEW_STEPS = 500;
+    /** These requests are large because of records or partitions, for which the heap has other limits. */
     private static final Set<ApiKeys> WITH_RECORDS = EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH);
-    private static final int FEW_STEPS_WITH_RECORDS = 4_000;
 
     private final Connection connection;
     private final RequestContext context;
     private final PendingResponse client;
     private final List<Consumer<Throwable>> whenFailed = new ArrayList<>();
     private Runnable whenGone = PendingResponse.NOTHING;
-    private int uncheckedSteps = FEW_STEPS;
-    private boolean isFirstTurn = true;
-    private boolean hasNoRoomForAnError;                        // an error response is about as large as its request
+    private HeapReserve reserve;                                // null while the request is small
+    private int steps;
     private boolean isAnswered;
     private boolean hasFailed;
 
@@ -50,6 +50,23 @@ public final class RequestGuard implements Responder {
         this.connection = connection;
         this.context = context;
         this.client = client;
+    }
+
+    /** Returns a reserve if a frame needs one. Call this before parsing it, because that can already fill the heap. */
+    static Optional<HeapReserve> reserveFor(ApiKeys api, int frameBytes) {
+        return frameBytes > FEW_BYTES && !WITH_RECORDS.contains(api) ? Optional.of(new HeapReserve()) : Optional.empty();
+    }
+
+    /** Guards a handler whose caller hasn't. That's a learner's {@code ClientConnection} from the first edition of lab 04. */
+    public static ApiHandler ifMissing(Function<ApiContext, Connection> connectionOf, ApiHandler handler) {
+        return (context, request, reply) -> {
+            if (reply instanceof PendingResponse unguarded) {
+                var guard = new RequestGuard(connectionOf.apply(context), context.request(), unguarded);
+                guard.begin(Optional.empty(), () -> handler.handle(context, request, guard));
+            } else {
+                handler.handle(context, request, reply);
+            }
+        };
     }
 
     /**
@@ -65,38 +82,45 @@ public final class RequestGuard implements Responder {
     }
 
     /** Runs the first step of the request, which calls its handler. */
-    void begin(int frameBytes, Runnable handler) {
-        if (WITH_RECORDS.contains(context.header.apiKey())) {
-            uncheckedSteps = FEW_STEPS_WITH_RECORDS;
-        } else if (frameBytes > FEW_BYTES) {
-            uncheckedSteps = 0;
-            checkHeap();                                        // parsing may have filled it
-        }
-        guard(handler);
-        isFirstTurn = false;
+    void begin(Optional<HeapReserve> reserveOfFrame, Runnable handler) {
+        reserve = reserveOfFrame.orElse(null);
+        checkHeap();
+        run(handler, this::answerWithError);
     }
 
+    /** A Produce may have written batches by now, and its producer retries only after a closed connection. */
     @Override
     public void guard(Runnable step) {
+        run(step, context.header.apiKey() == ApiKeys.PRODUCE ? this::disconnect : this::answerWithError);
+    }
+
+    private void run(Runnable step, Consumer<Throwable> onFailure) {
         if (!hasFailed) {
-            attempt(step, this::fail);
-        }
-        if (uncheckedSteps > 0) {
-            uncheckedSteps--;
-        } else if (!isAnswered && !hasFailed) {
+            attempt(step, onFailure);
             checkHeap();
         }
     }
 
+    /** There is no room for an error response then, because that is about as large as its request. */
     private void checkHeap() {
-        attempt(HeapReserve::require, failure -> {
-            hasNoRoomForAnError = true;
-            fail(failure);
-        });
+        if (!isAnswered && !hasFailed && (reserve != null || ++steps > FEW_STEPS)) {
+            attempt(() -> {
+                reserve = reserve == null ? new HeapReserve() : reserve;
+                reserve.require();
+            }, this::disconnect);
+        }
+    }
+
+    private void answerWithError(Throwable failure) {
+        fail(failure, () -> client.fail(failure));
+    }
+
+    private void disconnect(Throwable failure) {
+        fail(failure, () -> client.close("its request has failed: " + failure));
     }
 
     /** With a full heap, this method can throw, too. The step around it then calls it again, when more memory is free. */
-    private void fail(Throwable failure) {
+    private void fail(Throwable failure, Runnable tellClient) {
         log(failure);
         if (isAnswered) {
             return;
@@ -106,21 +130,11 @@ public final class RequestGuard implements Responder {
         while (!whenFailed.isEmpty()) {
             attempt(() -> whenFailed.remove(0).accept(failure), this::log);
         }
-        attempt(() -> tellClient(failure), second -> {
+        attempt(tellClient, second -> {
             log(second);
             connection.close("its request has failed, and so has the error response");
         });
         isAnswered = true;
-    }
-
-    private void tellClient(Throwable failure) {
-        // A Produce that fails later may have written batches, and its producer retries only after a closed connection.
-        var mayHaveWritten = context.header.apiKey() == ApiKeys.PRODUCE && !isFirstTurn;
-        if (mayHaveWritten || hasNoRoomForAnError) {
-            client.close("its request has failed: " + failure);
-        } else {
-            client.fail(failure);
-        }
     }
 
     private void log(Throwable failure) {
@@ -145,7 +159,7 @@ public final class RequestGuard implements Responder {
         if (hasFailed) {
             release.run();
         } else {
-            guard(() -> answer(() -> client.reply(response, release)));
+            run(() -> answer(() -> client.reply(response, release)), this::answerWithError);
         }
     }
 

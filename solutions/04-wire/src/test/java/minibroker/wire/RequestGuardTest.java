@@ -13,11 +13,16 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +78,31 @@ class RequestGuardTest {
 
         assertThat(connection.sent).isEmpty();
         assertThat(connection.closedBecause).contains("its request has failed: java.lang.OutOfMemoryError");
+    }
+
+    @Test
+    @DisplayName("does the same if a portion of that Produce fails in the first turn")
+    void produceInItsFirstTurn() {
+        receive(new ProduceRequestData().setAcks((short) -1), (context, body, reply) -> reply.guard(() -> runOutOfMemory()));
+
+        assertThat(connection.sent).isEmpty();
+        assertThat(connection.closedBecause).contains("its request has failed");
+    }
+
+    @Test
+    @DisplayName("has a guard even if a learner's old connection has given it none")
+    void oldConnection() {
+        var request = new DescribeClusterRequest(new DescribeClusterRequestData(), (short) 0);
+        var context = new RequestContext(new RequestHeader(request.apiKey(), request.version(), "test", 1), connection.id(),
+                null, KafkaPrincipal.ANONYMOUS, null, null, ClientInformation.EMPTY, false);
+        var unguarded = new PendingResponse(new ClientConnection(connection, null, null, null), connection, context, request);
+        var responders = new ArrayList<Responder>();
+        RequestGuard.ifMissing(any -> connection, (any, body, reply) -> responders.add(reply))
+                .handle(new ApiContext(context, Access.ALLOW_ALL), request, unguarded);
+
+        responders.get(0).guard(RequestGuardTest::runOutOfMemory);
+
+        assertThat(errors()).containsExactly(Errors.UNKNOWN_SERVER_ERROR);
     }
 
     @Test
@@ -134,12 +164,15 @@ class RequestGuardTest {
 
     /** Sends a request whose handler returns without a reply. */
     private Responder waiting(ApiMessage request) {
-        var api = ApiKeys.forId(request.apiKey());
         var responders = new ArrayList<Responder>();
-        var table = new RequestTable().put(api, (context, body, reply) -> responders.add(reply));
-        new RequestServer(ListenerInfo.plaintext("PLAINTEXT"), table, () -> Access.ALLOW_ALL).accept(connection)
-                .frame(connection, FakeConnection.request(api, api.oldestVersion(), 1, request));
+        receive(request, (context, body, reply) -> responders.add(reply));
         return responders.get(0);
+    }
+
+    private void receive(ApiMessage request, ApiHandler handler) {
+        var api = ApiKeys.forId(request.apiKey());
+        new RequestServer(ListenerInfo.plaintext("PLAINTEXT"), new RequestTable().put(api, handler), () -> Access.ALLOW_ALL)
+                .accept(connection).frame(connection, FakeConnection.request(api, api.oldestVersion(), 1, request));
     }
 
     private List<Errors> errors() {

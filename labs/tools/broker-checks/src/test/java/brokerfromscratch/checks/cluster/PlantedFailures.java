@@ -15,7 +15,7 @@ final class PlantedFailures {
     /** These run the steps of many requests, so a step's own guard must come after them. */
     private static final Set<String> DISPATCHERS = Set.of("Timers.runDue", "Mailbox.runEvents", "Purgatory.wake",
             "PeerConnection.frame", "ClusterMetadata.answered", "ReadBarrier.endRound", "CoordinatedGroup.perform");
-    private static final String GUARD = "RequestGuard.guard";
+    private static final String GUARD = "RequestGuard.run";
     private static final String REPLY = "MeasuredHandler$Measurement.answered";
     private static final int ONE_IN_THIS_MANY = 8;
 
