@@ -30,7 +30,7 @@ class AdminRequestLimitTest {
 
     @BeforeEach
     void takeTheShare() {
-        var heapBytes = 2L * LARGE_BYTES * AdminRequestLimit.HEAP_BYTES_PER_FRAME_BYTE;
+        var heapBytes = 4L * LARGE_BYTES * AdminRequestLimit.HEAP_BYTES_PER_FRAME_BYTE;
         node.boot(booted -> limit = new AdminRequestLimit(booted.loop(), heapBytes));
         simulation.runFor(1);
         send("a", LARGE_BYTES);
@@ -60,12 +60,13 @@ class AdminRequestLimitTest {
     }
 
     @Test
-    @DisplayName("a small one doesn't wait")
+    @DisplayName("smaller ones don't wait for them")
     void small() {
         send("c", LARGE_BYTES);
+        send("medium", AdminRequestLimit.MEDIUM_BYTES);
         send("small", AdminRequestLimit.SMALL_BYTES);
 
-        assertThat(handled).containsOnlyKeys("a", "b", "small");
+        assertThat(handled).containsOnlyKeys("a", "b", "medium", "small");
     }
 
     @Test
