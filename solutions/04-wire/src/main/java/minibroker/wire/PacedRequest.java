@@ -42,6 +42,11 @@ public final class PacedRequest<T> {
         request.planStep();
     }
 
+    /** Calls {@code action} for each item, even if the connection is closed meanwhile. The request must have no records. */
+    public static <T> void finishAll(Collection<T> items, Pacer pacer, Responder reply, Consumer<T> action) {
+        new PacedRequest<>(items.iterator(), pacer, reply, action, () -> {}).planStep();
+    }
+
     /** Each step plans the next one, so nothing is left in the pacer when the request fails. */
     private void planStep() {
         pacer.run(() -> reply.guard(this::step));

@@ -116,12 +116,12 @@ public final class GroupAdminHandler {
         if (groupIds.isEmpty()) {
             reply.reply(new DeleteGroupsResponse(response));
         }
-        PacedRequest.forEach(groupIds, groups::newPacer, reply, groupId -> delete(context, groupId, reply.guarded(error -> {
+        PacedRequest.finishAll(groupIds, groups.newPacer(), reply, groupId -> delete(context, groupId, reply.guarded(error -> {
             response.results().add(new DeletableGroupResult().setGroupId(groupId).setErrorCode(error.code()));
             if (response.results().size() == groupIds.size()) {
                 reply.reply(new DeleteGroupsResponse(response));
             }
-        })), () -> {});
+        })));
     }
 
     private void delete(ApiContext context, String groupId, Consumer<Errors> then) {
