@@ -11,6 +11,7 @@ import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.HeapReserve;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
@@ -32,6 +33,8 @@ public final class AdminResponse {
     public static final int NO_TIMEOUT = Integer.MAX_VALUE;
 
     private static final int ITEMS_PER_CHANGE = 100;
+    private static final int FEW_RECORDS = 1_000;
+    private static final int HEAP_BYTES_PER_RECORD = 400;       // an estimate for an ACL: encoded, copied and replayed
 
     /**
      * Returns the records that carry out an item, or throws an {@link ApiException} or a {@link ConfigException}. Must not change
@@ -113,9 +116,19 @@ public final class AdminResponse {
             var records = new ArrayList<MetadataRecord>();
             var results = new ArrayList<Function<Errors, R>>();
             decide(image, replied ? List.of() : items, decision, result, records, results);
+            if (!validateOnly) {
+                requireRoom(records.size());
+            }
             return new MetadataChange(validateOnly || replied ? List.of() : records,
                     error -> then.accept(results.stream().map(each -> each.apply(error)).toList()));
         });
+    }
+
+    /** Refuses a huge change in time. Once it's proposed, a lack of memory would stop this broker and perhaps the others. */
+    private static void requireRoom(int records) {
+        if (records > FEW_RECORDS && !HeapReserve.hasRoomFor((long) records * HEAP_BYTES_PER_RECORD)) {
+            throw new OutOfMemoryError("the heap has no room for a change of " + records + " records");
+        }
     }
 
     /** Adds the records of the accepted items, and for every item its result, which depends on the outcome of the commit. */

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.StreamSupport;
 import minibroker.group.CoordinatorTopic;
 import minibroker.log.AppendOrigin;
 import minibroker.log.LogOffsets;
@@ -26,6 +27,7 @@ import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.Record;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.HeapReserve;
 import minibroker.runtime.StateChange;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -51,6 +53,7 @@ public final class CoordinatorLog implements PartitionListener {
     private static final int BYTES_PER_TURN = 1 << 16;
     private static final int MOST_BYTES_AROUND_A_RECORD = 32;                     // its lengths, attributes and deltas
     private static final int RETRY_MS = 1_000;
+    private static final int FULL_HEAP_MS = 5_000;
     private static final short ACKS_ALL = -1;
 
     /** State that follows from the records of the topic. */
@@ -90,6 +93,7 @@ public final class CoordinatorLog implements PartitionListener {
     private final ArrayDeque<Led> toLoad = new ArrayDeque<>();                    // the first one is being read
     private int partitionCount = 1;                                               // as long as the topic is not known
     private State state;
+    private boolean isHeapFull;
 
     /** A partition that this broker leads. */
     private static final class Led {
@@ -183,7 +187,26 @@ public final class CoordinatorLog implements PartitionListener {
             then.accept(error);
             return;
         }
-        append(led.get(partitionOf(key)), records.build(), then);
+        var batch = records.build();
+        if (hasRoom() || onlyDeletes(batch)) {
+            append(led.get(partitionOf(key)), batch, then);
+        } else {
+            then.accept(Errors.UNKNOWN_SERVER_ERROR);
+        }
+    }
+
+    /** A replay that runs out of memory stops the broker. A full heap is checked only now and then, because that takes long. */
+    private boolean hasRoom() {
+        if (!isHeapFull && !HeapReserve.hasRoomFor(0)) {
+            LOG.error("the heap is full, so {} accepts only deletions; delete groups, or raise -Xmx", topic);
+            isHeapFull = true;
+            loop.schedule(FULL_HEAP_MS, () -> isHeapFull = false);
+        }
+        return !isHeapFull;
+    }
+
+    private static boolean onlyDeletes(ByteBuffer batch) {
+        return StreamSupport.stream(BatchRecords.of(batch, 0).spliterator(), false).allMatch(record -> record.value() == null);
     }
 
     /**

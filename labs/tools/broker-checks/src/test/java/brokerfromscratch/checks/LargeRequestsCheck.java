@@ -1,18 +1,26 @@
 package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.RawConnection;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -30,7 +38,8 @@ class LargeRequestsCheck {
 
     @BeforeEach
     void start(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws IOException {
-        broker = SmallBroker.start(folder, folder.resolve("data"));
+        broker = SmallBroker.start(folder, folder.resolve("data"), "offsets.topic.num.partitions=1",
+                "offset.metadata.max.bytes=30000");
     }
 
     @AfterEach
@@ -78,11 +87,47 @@ class LargeRequestsCheck {
         assertCreatesATopic();
     }
 
-    private void assertCreatesATopic() throws Exception {
-        var request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
-        request.topics().add(new CreatableTopic().setName("readings").setNumPartitions(1).setReplicationFactor((short) 1));
+    @Test
+    @DisplayName("refuses more state when offsets have filled its heap, but still lets an operator delete them")
+    void fullOfOffsets() throws Exception {
+        assertCreatesATopic();
         try (var connection = RawConnection.to(broker.port())) {
-            assertThat(connection.ask(ApiKeys.CREATE_TOPICS, (short) 7, request).errorCounts()).containsOnlyKeys(Errors.NONE);
+            var groupIds = commitUntilRefused(connection);
+
+            assertThat(create("wide", 3_000)).containsOnlyKeys(Errors.UNKNOWN_SERVER_ERROR);
+            var deletion = new DeleteGroupsRequestData().setGroupsNames(groupIds);
+            assertThat(connection.ask(ApiKeys.DELETE_GROUPS, (short) 2, deletion).errorCounts()).containsOnlyKeys(Errors.NONE);
+        }
+        assertThat(broker.words()).contains("accepts only deletions", "no room for a change of 3001 records");
+    }
+
+    /** Returns the groups that have an offset. */
+    private static List<String> commitUntilRefused(RawConnection connection) throws IOException {
+        connection.ask(ApiKeys.FIND_COORDINATOR, (short) 3, new FindCoordinatorRequestData().setKey("group-0"));
+        await().pollInSameThread().until(() -> commit(connection, "group-0") == Errors.NONE);
+        var groupIds = new ArrayList<>(List.of("group-0"));
+        while (commit(connection, "group-" + groupIds.size()) == Errors.NONE) {
+            groupIds.add("group-" + groupIds.size());
+        }
+        return groupIds;
+    }
+
+    private static Errors commit(RawConnection connection, String groupId) throws IOException {
+        var offset = new OffsetCommitRequestPartition().setCommittedMetadata("x".repeat(30_000));
+        var request = new OffsetCommitRequestData().setGroupId(groupId)
+                .setTopics(List.of(new OffsetCommitRequestTopic().setName("readings").setPartitions(List.of(offset))));
+        return connection.ask(ApiKeys.OFFSET_COMMIT, (short) 8, request).errorCounts().keySet().iterator().next();
+    }
+
+    private void assertCreatesATopic() throws Exception {
+        assertThat(create("readings", 1)).containsOnlyKeys(Errors.NONE);
+    }
+
+    private Map<Errors, Integer> create(String topic, int partitions) throws Exception {
+        var request = new CreateTopicsRequestData().setTimeoutMs(TIMEOUT_MS);
+        request.topics().add(new CreatableTopic().setName(topic).setNumPartitions(partitions).setReplicationFactor((short) 1));
+        try (var connection = RawConnection.to(broker.port())) {
+            return connection.ask(ApiKeys.CREATE_TOPICS, (short) 7, request).errorCounts();
         }
     }
 }
