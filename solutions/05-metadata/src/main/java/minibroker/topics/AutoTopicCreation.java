@@ -8,6 +8,7 @@ import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
+import minibroker.wire.RequestGuard;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -26,6 +27,8 @@ public final class AutoTopicCreation {
 
     /** At most so many refusals are logged, one for each name, because clients repeat their request several times a second. */
     private static final int MOST_LOGGED = 100;
+    /** Further topics are left to their client's retry, because all other changes of the metadata wait for these. */
+    static final int MOST_UNDER_WAY = 1_000;
 
     private final ClusterMetadata metadata;
     private final TopicCreation creation;
@@ -51,15 +54,29 @@ public final class AutoTopicCreation {
      */
     public Errors begin(String topicName) {
         var isImpossible = creation.whyNoFolder(metadata.image(), topicName).isPresent();
-        begin(new CreatableTopic().setName(topicName).setNumPartitions(-1).setReplicationFactor((short) -1));
+        if (underWay.size() < MOST_UNDER_WAY) {
+            begin(new CreatableTopic().setName(topicName).setNumPartitions(-1).setReplicationFactor((short) -1));
+        }
         return isImpossible ? Errors.INVALID_TOPIC_EXCEPTION : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
     /** The same for a topic with settings of its own, for example {@code __consumer_offsets}. */
     public void begin(CreatableTopic topic) {
         if (underWay.add(topic.name())) {
-            metadata.change(image -> decide(image, topic));
+            metadata.change(step -> RequestGuard.attempt(step, failure -> failed(topic, failure)), image -> decide(image, topic));
         }
+    }
+
+    /** No request waits for the topic, so a failure ends only this attempt. The client's retry begins another one. */
+    private void failed(CreatableTopic topic, Throwable failure) {
+        underWay.remove(topic.name());
+        if (mayLog(topic)) {
+            log.error("cannot create topic {}, which a client uses", topic.name(), failure);
+        }
+    }
+
+    private boolean mayLog(CreatableTopic topic) {
+        return logged.size() < MOST_LOGGED && logged.add(topic.name());
     }
 
     private String advice(CreatableTopic topic, RuntimeException refusal) {
@@ -74,7 +91,7 @@ public final class AutoTopicCreation {
         } catch (TopicExistsException e) {
             log.debug("another broker has created topic {} meanwhile", topic.name());
         } catch (ApiException | ConfigException e) {
-            if (logged.size() < MOST_LOGGED && logged.add(topic.name())) {
+            if (mayLog(topic)) {
                 log.warn("cannot create topic {}, which a client uses: {}{}", topic.name(), e.getMessage(), advice(topic, e));
             }
         }

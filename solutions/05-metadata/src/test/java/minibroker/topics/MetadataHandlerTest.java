@@ -127,6 +127,31 @@ class MetadataHandlerTest {
     }
 
     @Test
+    @DisplayName("leaves some of very many new topics to the client's retry")
+    void manyAutoCreations() {
+        request.setTopics(IntStream.rangeClosed(0, AutoTopicCreation.MOST_UNDER_WAY).mapToObj(i -> named("t" + i)).toList());
+
+        ask(12);
+        assertThat(desk.image().topic("t" + AutoTopicCreation.MOST_UNDER_WAY)).isEmpty();
+        ask(12);
+        assertThat(desk.image().topic("t" + AutoTopicCreation.MOST_UNDER_WAY)).isPresent();
+    }
+
+    @Test
+    @DisplayName("tries again if creating a topic has thrown an exception")
+    void failedAutoCreation() {
+        desk.metadata.amendWith((image, records) -> {
+            throw new IllegalStateException("planted by the test");
+        });
+        assertThat(errorOf("alarms")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+
+        desk.metadata.amendWith((image, records) -> records);
+        errorOf("alarms");
+
+        assertThat(desk.image().topic("alarms")).isPresent();
+    }
+
+    @Test
     @DisplayName("creates nothing if the client or the broker does not want it, or if it cannot be named so")
     void noAutoCreation() {
         assertThat(errorOf("a b")).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION);
