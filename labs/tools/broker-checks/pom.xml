@@ -157,7 +157,8 @@
             <include>${checks.of.higher.layers}</include>
             <!-- ours, in the packages of layers -->
             <include>**/BrokerRegistrationCheck.java,**/ZooKeeperJournalCheck.java,**/KilledInstancesCheck.java</include>
-            <include>**/RackCheck.java,**/WitnessCheck.java,**/AdviceCheck.java,**/LatestVersionCheck.java</include>
+            <include>**/RackCheck.java,**/WitnessCheck.java,**/AdviceCheck.java</include>
+            <include>**/LatestVersionCheck.java,**/CoordinatorFailuresCheck.java</include>
           </includes>
           <groups>${checks.groups}</groups>
           <excludedGroups>${checks.excludedGroups}</excludedGroups>

@@ -12,6 +12,7 @@ import minibroker.offset.CoordinatorLog;
 import minibroker.record.BatchBuilder;
 import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
+import minibroker.wire.Responder;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -41,9 +42,14 @@ final class CoordinatedTransaction {
      *
      * @param needsWrite whether it may succeed only after a write, even if it changes nothing. A coordinator that was replaced
      *     may not know that yet, but it cannot commit a record
+     * @param reply      guards the decision and {@code then}, which may run in a later turn
      */
-    record Request(Function<StoredTransaction, Decision> decide, OptionalInt newTimeoutMs, boolean needsWrite,
-            BiConsumer<Errors, ProducerIdAndEpoch> then) {}
+    record Request(Function<StoredTransaction, Decision> decide, OptionalInt newTimeoutMs, boolean needsWrite, Responder reply,
+            BiConsumer<Errors, ProducerIdAndEpoch> then) {
+        Request {
+            then = reply.guarded(then);
+        }
+    }
 
     private final String transactionalId;
     private final Shared shared;
@@ -82,7 +88,8 @@ final class CoordinatedTransaction {
         }
         // end::proceed[]
         for (int left = waiting.size(); left > 0 && !isWriting && !waiting.isEmpty(); left--) {
-            decide(waiting.remove());
+            var next = waiting.remove();
+            next.reply().guard(() -> decide(next));
         }
         if (waiting.isEmpty() && deadline != null) {
             deadline.cancel();
@@ -123,7 +130,12 @@ final class CoordinatedTransaction {
     private void write(StoredTransaction next, Consumer<Errors> then) {
         isWriting = true;
         if (!next.needsProducerId()) {
-            append(TransactionRecordCodec.value(next), error -> written(error, then));
+            try {
+                append(TransactionRecordCodec.value(next), error -> written(error, then));
+            } catch (RuntimeException | OutOfMemoryError e) {  // this ends one request, and the others must get their turn
+                written(Errors.UNKNOWN_SERVER_ERROR, error -> {});
+                throw e;
+            }
             return;
         }
         shared.ids().next((error, id) -> {

@@ -21,6 +21,7 @@ import minibroker.runtime.EventLoop;
 import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
 import minibroker.transaction.CoordinatedTransaction.Request;
+import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -75,14 +76,14 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
     // ---- requests ----
 
     /** Gives the producer an id and an epoch, and fences all earlier ones. */
-    void start(TransactionalProducer producer, int timeoutMs, BiConsumer<Errors, ProducerIdAndEpoch> then) {
+    void start(TransactionalProducer producer, int timeoutMs, Responder reply, BiConsumer<Errors, ProducerIdAndEpoch> then) {
         var isValid = timeoutMs > 0 && timeoutMs <= settings.get(TransactionSettings.MAX_TIMEOUT_MS);
         var error = isValid ? availability(producer.transactionalId()) : Errors.INVALID_TRANSACTION_TIMEOUT;
         if (error != Errors.NONE) {
             then.accept(error, ProducerIdAndEpoch.NONE);
         } else {
             findOrCreate(producer.transactionalId())
-                    .submit(new Request(stored -> start(stored, producer), OptionalInt.of(timeoutMs), true, then));
+                    .submit(new Request(stored -> start(stored, producer), OptionalInt.of(timeoutMs), true, reply, then));
         }
     }
 
@@ -114,10 +115,10 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
     }
 
     /** Adds partitions to the producer's transaction, and answers for each of them. */
-    void add(TransactionalProducer producer, List<TopicPartition> partitions, Addition addition,
+    void add(TransactionalProducer producer, List<TopicPartition> partitions, Addition addition, Responder reply,
             Consumer<Function<TopicPartition, Errors>> then) {
         var verifyOnly = addition == Addition.VERIFY_ONLY;
-        submit(producer, addition == Addition.BY_PRODUCER, (stored, epoch) -> {
+        submit(producer, addition == Addition.BY_PRODUCER, reply, (stored, epoch) -> {
             var decision = TransactionStateMachine.add(stored.transaction(), epoch, partitions);
             return verifyOnly ? new Decision(stored.transaction(), decision.error()) : decision;
         }, (error, current) -> {
@@ -132,8 +133,9 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
      * Without it, a request that looks repeated may be about a later transaction, which only a newer coordinator knows. So it
      * needs a write, too.
      */
-    void end(TransactionalProducer producer, boolean commit, boolean raisesEpoch, BiConsumer<Errors, ProducerIdAndEpoch> then) {
-        submit(producer, !raisesEpoch, (stored, epoch) -> raisesEpoch ? endWithNextEpoch(stored, epoch, commit)
+    void end(TransactionalProducer producer, boolean commit, boolean raisesEpoch, Responder reply,
+            BiConsumer<Errors, ProducerIdAndEpoch> then) {
+        submit(producer, !raisesEpoch, reply, (stored, epoch) -> raisesEpoch ? endWithNextEpoch(stored, epoch, commit)
                 : TransactionStateMachine.end(stored.transaction(), epoch, commit), then);
     }
 
@@ -156,7 +158,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
         return new Decision(ended.next().withNextEpoch(), ended.error());
     }
 
-    private void submit(TransactionalProducer producer, boolean needsWrite,
+    private void submit(TransactionalProducer producer, boolean needsWrite, Responder reply,
             BiFunction<StoredTransaction, Integer, Decision> decide, BiConsumer<Errors, ProducerIdAndEpoch> then) {
         var error = availability(producer.transactionalId());
         var known = transactions.get(producer.transactionalId());
@@ -168,7 +170,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
             var epoch = stored.epochOf(producer);
             return epoch.isPresent() ? decide.apply(stored, epoch.getAsInt())
                     : new Decision(stored.transaction(), Errors.INVALID_PRODUCER_ID_MAPPING);
-        }, OptionalInt.empty(), needsWrite, then));
+        }, OptionalInt.empty(), needsWrite, reply, then));
     }
 
     private CoordinatedTransaction findOrCreate(String transactionalId) {
@@ -192,17 +194,16 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
 
     @Override
     public void replay(Record record) {
+        String transactionalId;
+        Optional<StoredTransaction> stored;
         try {
-            var transactionalId = TransactionRecordCodec.readKey(record.key());
-            if (record.value() == null) {
-                drop(transactionalId);
-            } else {
-                var stored = TransactionRecordCodec.readValue(record.value());
-                findOrCreate(transactionalId).replay(stored);
-            }
+            transactionalId = TransactionRecordCodec.readKey(record.key());
+            stored = Optional.ofNullable(record.value()).map(TransactionRecordCodec::readValue);
         } catch (RuntimeException e) {                         // a tool may have written it, and the broker must still start
             LOG.error("{}, offset {}: the record cannot be parsed", TransactionSettings.TOPIC, record.offset(), e);
+            return;
         }
+        stored.ifPresentOrElse(value -> findOrCreate(transactionalId).replay(value), () -> drop(transactionalId));
     }
 
     /** Completes the transactions that the last coordinator has prepared. */

@@ -71,10 +71,10 @@ public final class TransactionHandler {
                 idempotent.handle(context, body, reply);
                 return;
             }
-            coordinator.start(producer, request.transactionTimeoutMs(), reply.guarded((error, next) ->
+            coordinator.start(producer, request.transactionTimeoutMs(), reply, (error, next) ->
                     reply.reply(new InitProducerIdResponse(new InitProducerIdResponseData()
                             .setErrorCode(inVersion(context, FIRST_INIT_VERSION_WITH_FENCED, error).code())
-                            .setProducerId(next.producerId()).setProducerEpoch(next.epoch())))));
+                            .setProducerId(next.producerId()).setProducerEpoch(next.epoch()))));
         };
     }
 
@@ -114,7 +114,7 @@ public final class TransactionHandler {
             answer.accept(each -> refusal(context, producer, each).orElse(Errors.OPERATION_NOT_ATTEMPTED));
         } else {
             var addition = isFromProducer(context) ? Addition.BY_PRODUCER : Addition.ofLeader(asked.verifyOnly());
-            coordinator.add(producer, partitions, addition, reply.guarded(answer));
+            coordinator.add(producer, partitions, addition, reply, answer);
         }
     }
 
@@ -140,9 +140,9 @@ public final class TransactionHandler {
         } else if (!context.allows(AclOperation.READ, ResourceType.GROUP, request.groupId())) {
             reject(body, Errors.GROUP_AUTHORIZATION_FAILED, reply);
         } else {
-            coordinator.add(producer, List.of(partition), Addition.BY_PRODUCER, reply.guarded(errorOf ->
+            coordinator.add(producer, List.of(partition), Addition.BY_PRODUCER, reply, errorOf ->
                     reply.reply(new AddOffsetsToTxnResponse(new AddOffsetsToTxnResponseData()
-                            .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, errorOf.apply(partition)).code())))));
+                            .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, errorOf.apply(partition)).code()))));
         }
     }
 
@@ -155,10 +155,10 @@ public final class TransactionHandler {
         }
         var producer = new TransactionalProducer(request.transactionalId(), request.producerId(), request.producerEpoch());
         var raisesEpoch = context.apiVersion() >= FIRST_END_VERSION_WITH_EPOCH;
-        coordinator.end(producer, request.committed(), raisesEpoch, reply.guarded((error, next) ->
+        coordinator.end(producer, request.committed(), raisesEpoch, reply, (error, next) ->
                 reply.reply(new EndTxnResponse(new EndTxnResponseData()
                         .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, error).code())
-                        .setProducerId(next.producerId()).setProducerEpoch(next.epoch())))));
+                        .setProducerId(next.producerId()).setProducerEpoch(next.epoch()))));
     }
 
     private static void reject(AbstractRequest request, Errors error, Responder reply) {

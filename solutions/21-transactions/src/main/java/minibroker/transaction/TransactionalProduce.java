@@ -109,7 +109,7 @@ public final class TransactionalProduce implements AppendGate {
         var producer = new TransactionalProducer(request.transactionalId(), first.producerId(), first.producerEpoch());
         reply.whenGone(batches::clear);                                        // their memory belongs to the connection
         var adds = ProduceRequest.isTransactionV2Requested(request.version());
-        verification.verify(producer, batches.keySet(), adds, reply.guarded(errors -> {
+        verification.verify(producer, batches.keySet(), adds, reply, reply.guarded(errors -> {
             if (!batches.isEmpty()) {
                 answerFor(new Verified(producer, request.version(), errors), produce);
             }

@@ -90,7 +90,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
         var producer = new TransactionalProducer(request.transactionalId(), request.producerId(), request.producerEpoch());
         var partition = image.get().partition(OffsetSettings.TOPIC, pending.partitionOf(request.groupId())).orElseThrow();
         var adds = context.apiVersion() > TxnOffsetCommitRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
-        verification.verify(producer, List.of(partition), adds, reply.guarded(errorOf -> {
+        verification.verify(producer, List.of(partition), adds, reply, errorOf -> {
             var verified = errorOf.apply(partition);
             var error = verified != Errors.NONE ? verified : groupError(context, request, records);
             if (error == Errors.NONE) {
@@ -99,7 +99,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
                 var isTooNew = error == Errors.TRANSACTION_ABORTABLE && context.apiVersion() < FIRST_VERSION_WITH_ABORTABLE;
                 then.accept(isTooNew ? Errors.INVALID_TXN_STATE : error);
             }
-        }));
+        });
     }
 
     private Errors refusal(ApiContext context, TxnOffsetCommitRequestData request) {

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import minibroker.transaction.TransactionCoordinator.Addition;
 import minibroker.wire.PeerVersions;
+import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -46,7 +47,7 @@ public final class Verification {
      * @param then receives the answers, each of which must be asked for directly before its append.
      *     {@code COORDINATOR_NOT_AVAILABLE} stands for all errors after which the producer should try again
      */
-    void verify(TransactionalProducer producer, Collection<TopicIdPartition> wanted, boolean adds,
+    void verify(TransactionalProducer producer, Collection<TopicIdPartition> wanted, boolean adds, Responder reply,
             Consumer<Function<TopicIdPartition, Errors>> then) {
         var before = lastMarkers(producer, wanted, adds);
         Consumer<Function<TopicPartition, Errors>> answered = answers -> then.accept(partition -> known(producer, partition)
@@ -61,7 +62,7 @@ public final class Verification {
         if (before.isEmpty()) {
             answered.accept(partition -> Errors.COORDINATOR_NOT_AVAILABLE);
         } else {
-            ask(producer, List.copyOf(before.keySet()), adds, answered);
+            ask(producer, List.copyOf(before.keySet()), adds, reply, answered);
         }
     }
 
@@ -100,17 +101,18 @@ public final class Verification {
         };
     }
 
-    private void ask(TransactionalProducer producer, List<TopicPartition> asked, boolean adds,
+    private void ask(TransactionalProducer producer, List<TopicPartition> asked, boolean adds, Responder reply,
             Consumer<Function<TopicPartition, Errors>> then) {
         var coordinator = leaders.coordinatorOf(producer.transactionalId());
         if (leaders.isThisBroker(coordinator)) {
-            local.add(producer, asked, Addition.ofLeader(!adds), then);
+            local.add(producer, asked, Addition.ofLeader(!adds), reply, then);
             return;
         }
-        leaders.<AddPartitionsToTxnResponse>send(coordinator, producer.id(), request(producer, asked, adds), response -> {
-            var errors = response.map(all -> all.errors().get(producer.transactionalId())).orElse(Map.of());
-            then.accept(partition -> errors.getOrDefault(partition, Errors.COORDINATOR_NOT_AVAILABLE));
-        });
+        leaders.<AddPartitionsToTxnResponse>send(coordinator, producer.id(), request(producer, asked, adds),
+                reply.guarded(response -> {
+                    var errors = response.map(all -> all.errors().get(producer.transactionalId())).orElse(Map.of());
+                    then.accept(partition -> errors.getOrDefault(partition, Errors.COORDINATOR_NOT_AVAILABLE));
+                }));
     }
 
     private static AbstractRequest request(TransactionalProducer producer, List<TopicPartition> asked, boolean adds) {
