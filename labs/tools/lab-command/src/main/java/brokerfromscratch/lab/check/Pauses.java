@@ -29,10 +29,6 @@ public final class Pauses implements AutoCloseable {
     /** Each SIGCONT opens this latch for the runs that have begun, and leaves a closed one for later runs. */
     private static final AtomicReference<CountDownLatch> NEXT_RESUME = new AtomicReference<>(new CountDownLatch(1));
 
-    static {
-        Signals.handle("CONT", () -> NEXT_RESUME.getAndSet(new CountDownLatch(1)).countDown());
-    }
-
     private final CountDownLatch resume = NEXT_RESUME.get();
     private final LongSupplier clockMs;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -47,6 +43,8 @@ public final class Pauses implements AutoCloseable {
 
     /** Keeps reading the clock on another thread, until it's closed. A pause shows as a gap between two readings. */
     public static Pauses fromNow(LongSupplier clockMs) {
+        // A process has one handler for each signal, and other code may have replaced ours since the last run.
+        Signals.handle("CONT", () -> NEXT_RESUME.getAndSet(new CountDownLatch(1)).countDown());
         var pauses = new Pauses(clockMs);
         pauses.timer.scheduleWithFixedDelay(pauses::readClock, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
         return pauses;
