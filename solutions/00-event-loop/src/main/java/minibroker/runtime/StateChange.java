@@ -22,7 +22,7 @@ public final class StateChange {
     /**
      * Runs {@code change}. A disk error passes through unchanged, because the caller may know how to handle it.
      *
-     * @param what names the change in the broker's last words
+     * @param what names the change in the error message
      * @throws Incomplete if the change throws any other exception, or runs out of memory
      */
     public static void run(String what, Runnable change) {

@@ -48,7 +48,7 @@ final class AuthorMatcher {
             return people.contains(person);
         }
 
-        /** Returns none, unless there are several people. */
+        /** Returns one doubt if several people fit, and otherwise none. */
         static List<Doubt> about(String person, List<Roster.Person> fitting, String alias) {
             return fitting.size() < 2 ? List.of()
                 : List.of(new Doubt(person, fitting.stream().map(Roster.Person::shown).toList(), alias));
