@@ -67,9 +67,10 @@ final class QueuedRequests {
         @Override
         public void frame(Connection connection, ByteBuffer frame) {
             var apiKey = apiKeyOf(frame);
-            if (byApiKey.containsKey(apiKey)) {
+            var pacer = byApiKey.get(apiKey);
+            if (pacer != null) {
                 waiting = frame;
-                byApiKey.get(apiKey).accept(() -> handleWaiting(connection));
+                pacer.accept(() -> handleWaiting(connection));
             } else if (isAdmin(apiKey)) {
                 waiting = frame;
                 adminLimit.admit(frame.remaining(), () -> handleWaiting(connection),

@@ -65,7 +65,7 @@ final class ClientConnection implements FrameHandler {
         }
         rememberClient(request);
         var reply = new RequestGuard(connection, context, new PendingResponse(this, connection, context, request));
-        reply.begin(reserve, () -> handler.handle(new ApiContext(context, access.get()), request, reply));
+        reply.begin(reserve, handler, new ApiContext(context, access.get()), request);
     }
 
     /** Returns the kind and the version that a frame begins with, even if the rest of its header cannot be read. */

@@ -11,6 +11,7 @@ import minibroker.runtime.Connection;
 import minibroker.runtime.HeapReserve;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.slf4j.Logger;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Invariant:</b> after a failure, no further step of the request runs, and no further response is sent. An {@code Error}
  * other than {@link OutOfMemoryError} is not caught, so it stops the broker. Loop thread only.
+ *
+ * <p>Every request passes through here several times. So the methods on its usual path catch failures themselves, instead of
+ * creating lambdas for {@link #attempt}.
  */
 public final class RequestGuard implements Responder {
     /** The connection's logger, because the learner's project turns on only that one. */
@@ -61,8 +65,8 @@ public final class RequestGuard implements Responder {
     public static ApiHandler ifMissing(Function<ApiContext, Connection> connectionOf, ApiHandler handler) {
         return (context, request, reply) -> {
             if (reply instanceof PendingResponse unguarded) {
-                var guard = new RequestGuard(connectionOf.apply(context), context.request(), unguarded);
-                guard.begin(Optional.empty(), () -> handler.handle(context, request, guard));
+                new RequestGuard(connectionOf.apply(context), context.request(), unguarded)
+                        .begin(Optional.empty(), handler, context, request);
             } else {
                 handler.handle(context, request, reply);
             }
@@ -81,24 +85,37 @@ public final class RequestGuard implements Responder {
         }
     }
 
-    /** Runs the first step of the request, which calls its handler. */
-    void begin(Optional<HeapReserve> reserveOfFrame, Runnable handler) {
+    /** Runs the first step of the request, which is its handler. */
+    void begin(Optional<HeapReserve> reserveOfFrame, ApiHandler handler, ApiContext asked, AbstractRequest request) {
         reserve = reserveOfFrame.orElse(null);
         checkHeap();
-        run(handler, this::answerWithError);
+        if (hasFailed) {
+            return;
+        }
+        try {
+            handler.handle(asked, request, this);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            answerWithError(e);
+        }
+        checkHeap();
     }
 
-    /** A Produce may have written batches by now, and its producer retries only after a closed connection. */
     @Override
     public void guard(Runnable step) {
-        run(step, context.header.apiKey() == ApiKeys.PRODUCE ? this::disconnect : this::answerWithError);
-    }
-
-    private void run(Runnable step, Consumer<Throwable> onFailure) {
-        if (!hasFailed) {
-            attempt(step, onFailure);
-            checkHeap();
+        if (hasFailed) {
+            return;
         }
+        try {
+            step.run();
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // A Produce may have written batches by now, and its producer retries only after a closed connection.
+            if (context.header.apiKey() == ApiKeys.PRODUCE) {
+                disconnect(e);
+            } else {
+                answerWithError(e);
+            }
+        }
+        checkHeap();
     }
 
     /** There is no room for an error response then, because that is about as large as its request. */
@@ -128,7 +145,7 @@ public final class RequestGuard implements Responder {
         hasFailed = true;
         forget();
         while (!whenFailed.isEmpty()) {
-            attempt(() -> whenFailed.remove(0).accept(failure), this::log);
+            cleanUp(() -> whenFailed.remove(0).accept(failure));
         }
         attempt(tellClient, second -> {
             log(second);
@@ -150,16 +167,33 @@ public final class RequestGuard implements Responder {
 
     @Override
     public void reply(AbstractResponse response) {
-        reply(response, PendingResponse.NOTHING);
+        send(response, PendingResponse.NOTHING);
     }
 
     @Override
     public void reply(AbstractResponse response, Runnable whenSent) {
-        Runnable release = () -> attempt(whenSent, this::log);
+        send(response, () -> cleanUp(whenSent));
+    }
+
+    private void send(AbstractResponse response, Runnable whenSent) {
         if (hasFailed) {
-            release.run();
-        } else {
-            run(() -> answer(() -> client.reply(response, release)), this::answerWithError);
+            whenSent.run();
+            return;
+        }
+        try {
+            client.reply(response, whenSent);
+            isAnswered = true;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            answerWithError(e);
+        }
+    }
+
+    /** Runs an action that frees something. The request has ended by then, so a failure is only logged. */
+    private void cleanUp(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException | OutOfMemoryError e) {
+            log(e);
         }
     }
 
@@ -197,7 +231,7 @@ public final class RequestGuard implements Responder {
     private void forget() {
         var once = whenGone;
         whenGone = PendingResponse.NOTHING;
-        attempt(once, this::log);
+        cleanUp(once);
     }
 
     @Override

@@ -15,7 +15,7 @@ final class PlantedFailures {
     /** These run the steps of many requests, so a step's own guard must come after them. */
     private static final Set<String> DISPATCHERS = Set.of("Timers.runDue", "Mailbox.runEvents", "Purgatory.wake",
             "PeerConnection.frame", "ClusterMetadata.answered", "ReadBarrier.endRound", "CoordinatedGroup.perform");
-    private static final String GUARD = "RequestGuard.run";
+    private static final Set<String> GUARDS = Set.of("RequestGuard.begin", "RequestGuard.guard");
     private static final String REPLY = "MeasuredHandler$Measurement.answered";
     private static final int ONE_IN_THIS_MANY = 8;
 
@@ -64,8 +64,8 @@ final class PlantedFailures {
     /** Without a guard of its own, a step would stop the broker, or fail the request that has woken it. */
     private static void assertIsGuarded() {
         var nearest = StackWalker.getInstance().walk(frames -> frames.map(PlantedFailures::nameOf)
-                .filter(name -> name.equals(GUARD) || DISPATCHERS.contains(name)).findFirst());
-        assertThat(nearest).as("the code that runs this reply; wrap the callback in Responder.guarded").contains(GUARD);
+                .filter(name -> GUARDS.contains(name) || DISPATCHERS.contains(name)).findFirst());
+        assertThat(nearest).as("the code that runs this reply; wrap the callback in Responder.guarded").get().isIn(GUARDS);
     }
 
     /** An {@code ApiException} takes the same way as any other, but doesn't fill the test's output with stack traces. */
