@@ -1,8 +1,8 @@
 seen: "the minimum of all followers that have ever fetched"
 step: 1
 file: InSyncReplicas.java
-replace: "Stream.concat(isr.stream(), proposed.stream())"
-with: "Stream.concat(isr.stream(), endOffsets.keySet().stream())"
+replace: "List.of(isr, proposed)"
+with: "List.of(isr, endOffsets.keySet())"
 caughtBy: InSyncReplicasCheck.shortest
 message: "a follower that is not in sync"
 breaks: "Nobody waits for an out-of-sync replica. It cannot hold back the high watermark."

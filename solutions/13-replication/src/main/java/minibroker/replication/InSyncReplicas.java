@@ -1,10 +1,10 @@
 package minibroker.replication;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The replicas of one partition, as their leader sees them. This class makes two decisions: which records are committed, and
@@ -59,8 +59,13 @@ public final class InSyncReplicas {
     public long highWatermark(long leaderEndOffset) {
         // lesson::step1[todo="which of the in-sync replicas has the shortest log?"]
         endOffsets.put(leader, leaderEndOffset);
-        return Stream.concat(isr.stream(), proposed.stream())
-                .mapToLong(replica -> endOffsets.getOrDefault(replica, 0L)).min().orElseThrow();
+        var shortest = leaderEndOffset;
+        for (var replicas : List.of(isr, proposed)) {
+            for (var replica : replicas) {
+                shortest = Math.min(shortest, endOffsets.getOrDefault(replica, 0L));
+            }
+        }
+        return shortest;
         // end::step1
     }
     // end::high-watermark[]

@@ -155,7 +155,9 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
         }
         var log = logOf(partition);
         isr.fetched(replicaId, brokerEpoch, fetchOffset, logStartOffset, log.offsets().logEndOffset(), nowMs());
-        advance(log);
+        if (log.offsets().highWatermark() < log.offsets().logEndOffset()) {      // many fetches find everything committed
+            advance(log);
+        }
         whenFetched.accept(partition);
         if (!isr.isr().contains(replicaId) && isr.hasFetched(replicaId, brokerEpoch)
                 && fetchOffset >= isr.requiredOffset(log.offsets().highWatermark())) {
