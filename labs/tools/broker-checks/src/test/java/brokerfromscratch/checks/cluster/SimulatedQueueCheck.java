@@ -40,6 +40,7 @@ class SimulatedQueueCheck {
         check((run, cluster, warnings) -> {
             var promises = new QueuePromises(cluster.simulation, SimulatedCluster.PARTITION.toString(), warnings);
             var workers = start(run, cluster, promises);
+            var requests = requests(cluster);                   // right after the faults, no broker may be ready to tell the id
 
             fail(run, cluster, () -> {});
             cluster.endLoad();
@@ -47,7 +48,7 @@ class SimulatedQueueCheck {
 
             cluster.simulation.runUntil(() -> cluster.producer().orElseThrow().acknowledgedCount() == cluster.sent.size(),
                     SETTLING_MS);
-            assertThat(startOffsetWithoutLag(cluster)).isEqualTo(cluster.sent.size());
+            assertThat(startOffsetWithoutLag(cluster, requests)).isEqualTo(cluster.sent.size());
             promises.assertNothingIsSkipped(LongStream.range(0, cluster.sent.size()).boxed().collect(toMap(n -> n, n -> n)));
             assertThat(promises.hasSeenLastDelivery()).as("a record reaches its limit").isTrue();
         });
@@ -115,8 +116,8 @@ class SimulatedQueueCheck {
     }
 
     /** Waits until the coordinator reports that all records are finished. */
-    private static long startOffsetWithoutLag(SimulatedCluster cluster) {
-        var request = requests(cluster).describeOffsets();
+    private static long startOffsetWithoutLag(SimulatedCluster cluster, ShareRequests requests) {
+        var request = requests.describeOffsets();
         var found = new ArrayList<Long>();
         cluster.clients.loop().submit(() -> cluster.newClient().askUntil(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, (short) 1, request,
                 DescribeShareGroupOffsetsResponse.class::cast, response -> partitions(response).anyMatch(each -> each.lag() == 0),
