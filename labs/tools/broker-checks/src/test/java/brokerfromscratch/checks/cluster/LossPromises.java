@@ -23,6 +23,7 @@ import minibroker.log.PartitionLog;
 import minibroker.produce.Partitions.Hosted;
 import minibroker.simulator.SimDisk;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
@@ -170,8 +171,12 @@ final class LossPromises {
         var values = new ArrayList<String>();
         var folder = "cut-records/" + PARTITION;
         for (var name : disk.exists(folder) ? disk.list(folder) : List.<String>of()) {
-            MemoryRecords.readableRecords(Operator.read(disk, folder + "/" + name)).records()
-                    .forEach(record -> values.add(StandardCharsets.UTF_8.decode(record.value()).toString()));
+            try {
+                MemoryRecords.readableRecords(Operator.read(disk, folder + "/" + name)).records()
+                        .forEach(record -> values.add(StandardCharsets.UTF_8.decode(record.value()).toString()));
+            } catch (CorruptRecordException e) {                // recovery moves a segment here with whatever damage it has
+                assertThat(name).as("a damaged file of cut records").endsWith(".salvaged.log");
+            }
         }
         return values;
     }
