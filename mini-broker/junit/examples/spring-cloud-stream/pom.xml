@@ -26,7 +26,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>23-SNAPSHOT</version>
+      <version>24-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
