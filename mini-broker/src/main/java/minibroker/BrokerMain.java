@@ -10,6 +10,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import minibroker.runtime.HeapReserve;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
@@ -96,6 +97,7 @@ public final class BrokerMain {
     }
 
     private static void serve(BrokerConfig config) throws IOException {
+        HeapReserve.turnOn();
         var node = new BrokerRunner(config, false);
         var reported = new CompletableFuture<Void>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

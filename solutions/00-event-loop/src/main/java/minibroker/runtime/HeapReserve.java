@@ -5,6 +5,9 @@ import java.lang.ref.WeakReference;
 /**
  * Keeps a small part of the heap free. When the heap is full, Java throws at whichever code allocates next, which may be the
  * event loop or the quorum. So work that collects memory over many turns has an object of this class, and is the first to fail.
+ *
+ * <p>The checks always pass until {@link #turnOn} is called. In a JVM that the broker shares with a program, they would measure
+ * that program's garbage, and pause it with their collections.
  */
 public final class HeapReserve {
     /** The collector G1 divides the heap into regions of at least 1 MiB, and can't use the last few. */
@@ -12,15 +15,22 @@ public final class HeapReserve {
     private static final int PARTS_OF_THE_HEAP = 32;
     private static final long MARGIN_BYTES = 1 << 20;
 
+    private static volatile boolean isOn;
+
     private final long reserveBytes;
 
     /** Begins to watch some work. If the heap is nearly full already, the work may still take a little of the rest. */
     public HeapReserve() {
         var usualBytes = LEAST_BYTES + Runtime.getRuntime().maxMemory() / PARTS_OF_THE_HEAP;
-        if (freeBytes() < usualBytes) {
+        if (isOn && freeBytes() < usualBytes) {
             collectGarbage();
         }
         this.reserveBytes = Math.min(usualBytes, freeBytes() - 2 * MARGIN_BYTES);
+    }
+
+    /** Turns on the checks. Call this only if the JVM runs one broker and nothing else. */
+    public static void turnOn() {
+        isOn = true;
     }
 
     /** Throws an {@link OutOfMemoryError} if the reserve isn't free. */
@@ -40,7 +50,7 @@ public final class HeapReserve {
      * the JVM doesn't let us find out.
      */
     private static boolean isFree(long bytes) {
-        return freeBytes() >= bytes || !collectGarbage() || freeBytes() >= bytes + MARGIN_BYTES;
+        return !isOn || freeBytes() >= bytes || !collectGarbage() || freeBytes() >= bytes + MARGIN_BYTES;
     }
 
     /** Returns false if the JVM ignores the request, as with {@code -XX:+DisableExplicitGC}. */
