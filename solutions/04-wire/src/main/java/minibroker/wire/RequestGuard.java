@@ -108,8 +108,8 @@ public final class RequestGuard implements Responder {
         try {
             step.run();
         } catch (RuntimeException | OutOfMemoryError e) {
-            // A Produce may have written batches by now, and its producer retries only after a closed connection.
-            if (context.header.apiKey() == ApiKeys.PRODUCE) {
+            // A producer retries after a closed connection. That helps when memory is short, but it would only repeat a bug.
+            if (e instanceof OutOfMemoryError && context.header.apiKey() == ApiKeys.PRODUCE) {
                 disconnect(e);
             } else {
                 answerWithError(e);

@@ -13,13 +13,17 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
+import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -72,7 +76,7 @@ class RequestGuardTest {
     }
 
     @Test
-    @DisplayName("closes its connection if it is a Produce, so that the producer retries")
+    @DisplayName("closes its connection if it is a Produce that lacks memory, so that the producer retries")
     void produce() {
         waiting(new ProduceRequestData().setAcks((short) -1)).guard(RequestGuardTest::runOutOfMemory);
 
@@ -87,6 +91,23 @@ class RequestGuardTest {
 
         assertThat(connection.sent).isEmpty();
         assertThat(connection.closedBecause).contains("its request has failed");
+    }
+
+    @Test
+    @DisplayName("gets an error response if it is a Produce that meets a bug, because a retry would meet it again")
+    void produceWithABug() {
+        var request = new ProduceRequestData().setAcks((short) -1);
+        request.topicData().add(new TopicProduceData().setName("readings")
+                .setPartitionData(List.of(new PartitionProduceData().setRecords(MemoryRecords.EMPTY))));
+
+        waiting(request).guard(() -> {
+            throw new NullPointerException("planted by the test");
+        });
+
+        var body = new ByteBufferAccessor(connection.sent.get(0).position(4 + 4));         // after length and correlation id
+        assertThat(ProduceResponse.parse(body, ApiKeys.PRODUCE.oldestVersion()).errorCounts())
+                .containsOnlyKeys(Errors.UNKNOWN_SERVER_ERROR);
+        assertThat(connection.closedBecause).isNull();
     }
 
     @Test
