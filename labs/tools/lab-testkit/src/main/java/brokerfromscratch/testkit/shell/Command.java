@@ -110,10 +110,12 @@ final class Command<T> {
             Screen.sayOnce("your sources have changed; to run the new code, type /exit and open the shell again");
         }
         OwnBroker.watcher().beginCommand();
+        StoppedBroker.beginCommand();
         try {
             thread.start();
-            while (isInterruptible && OwnBroker.isInUse() && thread.isAlive()) {
+            while (isInterruptible && thread.isAlive()) {
                 OwnBroker.watcher().requireNoFailure();
+                StoppedBroker.requireNone();
                 thread.join(WATCH_INTERVAL_MS);
             }
             thread.join();

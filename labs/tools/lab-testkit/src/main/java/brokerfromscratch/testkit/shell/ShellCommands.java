@@ -37,7 +37,7 @@ public final class ShellCommands {
 
     private static final int BYTES_SHOWN = 512;
 
-    private static Cluster cluster;                       // null until the first cluster(n); JShell runs one command at a time
+    private static volatile Cluster cluster;              // null until the first cluster(n); JShell runs one command at a time
     private static Clients clients;
     private static Background background;
     private static PrintStream out = System.out;
@@ -148,6 +148,13 @@ public final class ShellCommands {
             out.printf("broker %d is gone%n", brokerId);
             Quorum.remarkOnLossOf(brokerId);
         });
+    }
+
+    /** Lets the commands treat a broker whose thread has ended like a killed one. Any thread may call this. */
+    static void markAsDown(int brokerId) {
+        if (cluster instanceof LinkedCluster linked && linked.brokerIds().contains(brokerId)) {
+            linked.kill(brokerId);
+        }
     }
 
     /** Starts the only broker again. */

@@ -36,10 +36,11 @@ public final class Warnings extends PrintStream {
         super(terminal, true, Charset.forName(System.getProperty("stderr.encoding", Charset.defaultCharset().name())));
     }
 
-    /** Begins to hold warnings back. JShell calls this at its start, before any class has a logger. */
+    /** Begins to hold warnings back, and to report stopped brokers. JShell calls this before any class has a logger. */
     public static void holdBack() {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "warn");
         System.setErr(new Warnings(System.err));
+        Thread.setDefaultUncaughtExceptionHandler(StoppedBroker::threadDied);
     }
 
     @Override

@@ -1,0 +1,60 @@
+package brokerfromscratch.testkit.shell;
+
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports an exception that has stopped a large broker in this JVM, and ends the command that is waiting. The JVM's own report
+ * would show the learner's line far down, below the error that wraps their exception. Thread-safe.
+ */
+final class StoppedBroker {
+    private static final Pattern BROKER_THREAD = Pattern.compile("minibroker-(\\d+)");
+    private static final int FRAMES_SHOWN = 4;
+
+    private static volatile String failure;                 // null unless a broker has stopped since the command began
+
+    private StoppedBroker() {}
+
+    /** Handles any uncaught exception. A disk error or a port in use is no fault of the code, so it is printed as usual. */
+    static void threadDied(Thread thread, Throwable thrown) {
+        var broker = BROKER_THREAD.matcher(thread.getName());
+        if (!broker.matches() || thrown instanceof UncheckedIOException) {
+            System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+            thrown.printStackTrace();
+            return;
+        }
+        var cause = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).reduce((outer, inner) -> inner).orElseThrow();
+        var id = Integer.parseInt(broker.group(1));
+        Screen.say("%s%n%sThat has stopped broker %d. To run corrected code, type /exit and open the shell again.",
+            cause, framesOf(cause), id);
+        ShellCommands.markAsDown(id);
+        failure = "broker " + id + " has stopped";
+    }
+
+    /** Returns the learner's lines. If there are none, our code may have failed on a result of theirs. */
+    private static String framesOf(Throwable cause) {
+        var hasLearners = Stream.of(cause.getStackTrace()).anyMatch(StoppedBroker::isLearners);
+        return Stream.of(cause.getStackTrace()).filter(frame -> !hasLearners || isLearners(frame)).limit(FRAMES_SHOWN)
+            .map(frame -> "    at %s%n".formatted(frame)).collect(Collectors.joining());
+    }
+
+    /** The learner's classes are in a folder, and ours are in jars. */
+    private static boolean isLearners(StackTraceElement frame) {
+        var file = StoppedBroker.class.getResource("/" + frame.getClassName().replace('.', '/') + ".class");
+        return file != null && file.getProtocol().equals("file");
+    }
+
+    static void beginCommand() {
+        failure = null;
+    }
+
+    /** Throws an exception if a broker has stopped during this command. */
+    static void requireNone() {
+        if (failure != null) {
+            throw new Refusal(failure);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package brokerfromscratch.testkit.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import minibroker.runtime.StateChange;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** This class is in a folder, so it counts as the learner's. */
+@DisplayName("An exception that stops a broker")
+class StoppedBrokerTest {
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+    @BeforeEach
+    void start() {
+        ShellCommands.printTo(new PrintStream(said, true, StandardCharsets.UTF_8));
+        ShellCommands.cluster(1);
+        said.reset();
+    }
+
+    @AfterEach
+    void close() {
+        ShellCommands.close();
+        ShellCommands.printTo(System.out);
+    }
+
+    @Test
+    @Timeout(60)
+    @DisplayName("is shown with the learner's line, and ends the waiting command, but not the next one")
+    void reported() {
+        var broker = new Thread(() -> StateChange.run("a replay", StoppedBrokerTest::slip), "minibroker-1");
+        broker.setUncaughtExceptionHandler(StoppedBroker::threadDied);
+
+        assertThatThrownBy(() -> Command.run(() -> {
+            broker.start();
+            new CountDownLatch(1).await();
+        })).isInstanceOf(Refusal.class).hasMessage("broker 1 has stopped");
+
+        var lines = said.toString(StandardCharsets.UTF_8).lines().toList();
+        assertThat(lines).hasSizeLessThan(7).first().isEqualTo("java.lang.NullPointerException: no offsets");
+        assertThat(lines.get(1)).contains("StoppedBrokerTest.slip(StoppedBrokerTest.java:");
+        assertThat(Command.call(ClusterView::faults)).containsExactly("broker 1 is down");
+    }
+
+    private static void slip() {
+        Objects.requireNonNull(null, "no offsets");
+    }
+}
