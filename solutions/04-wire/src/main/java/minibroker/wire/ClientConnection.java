@@ -58,7 +58,13 @@ final class ClientConnection implements FrameHandler {
             checkSize(head.api(), frame.remaining());
             reserve = RequestGuard.reserveFor(head.api(), frame.remaining());
             context = contextOf(head);
-            request = context.parseRequest(frame).request;
+            if (StorableTexts.needCheck(head.api(), frame.limit() - start)) {
+                var texts = new StorableTexts(frame);
+                request = texts.parse(context.header);
+                handler = texts.admit(handler);
+            } else {
+                request = context.parseRequest(frame).request;
+            }
         } catch (RuntimeException | OutOfMemoryError e) {        // 8 MB of names become 200 MB of objects
             connection.close("not a request that this broker understands: " + nameAt(frame, start) + firstCauses(e));
             return;

@@ -224,8 +224,11 @@ public final class CoordinatedGroup {
     // ---- members and their ids ----
 
     private String newMemberId(GroupMember joining) {
-        var name = joining.isStatic() ? joining.groupInstanceId() : joining.clientId();
-        return name + "-" + new Uuid(env.random().nextLong(), env.random().nextLong());
+        return memberId(joining, new Uuid(env.random().nextLong(), env.random().nextLong()));
+    }
+
+    static String memberId(GroupMember joining, Uuid suffix) {
+        return (joining.isStatic() ? joining.groupInstanceId() : joining.clientId()) + "-" + suffix;
     }
 
     private Errors memberError(String memberId, String groupInstanceId) {

@@ -13,6 +13,8 @@ import minibroker.group.GroupMetadata.State;
 import minibroker.runtime.Settings;
 import minibroker.wire.ApiContext;
 import minibroker.wire.Responder;
+import minibroker.wire.StorableTexts;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -63,8 +65,11 @@ public final class MembershipHandler {
         var request = ((JoinGroupRequest) body).data();
         var group = Optional.<CoordinatedGroup>empty();
         var error = joinError(context, request);
+        var isNew = request.memberId().isEmpty();
+        if (error == Errors.NONE && isNew && !canStoreNewId(context, request)) {
+            error = Errors.INVALID_REQUEST;
+        }
         if (error == Errors.NONE) {
-            var isNew = request.memberId().isEmpty();
             group = isNew ? Optional.of(groups.findOrCreate(request.groupId())) : groups.find(request.groupId());
             error = group.isPresent() ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
         }
@@ -91,6 +96,11 @@ public final class MembershipHandler {
         }
         var supportsNothing = request.protocolType().isEmpty() || request.protocols().isEmpty();
         return supportsNothing ? Errors.INCONSISTENT_GROUP_PROTOCOL : Errors.NONE;
+    }
+
+    /** Returns whether a new member's id fits into a record. It's longer than the client id or instance id that it begins with. */
+    public static boolean canStoreNewId(ApiContext context, JoinGroupRequestData request) {
+        return StorableTexts.fits(CoordinatedGroup.memberId(member(context, request), Uuid.ZERO_UUID));
     }
 
     /** Returns what a member says of itself in this request. */

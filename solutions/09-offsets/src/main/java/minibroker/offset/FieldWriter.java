@@ -22,7 +22,7 @@ final class FieldWriter {
         return this;
     }
 
-    /** Null has the length -1. */
+    /** Null has the length -1. A text that is too long for its length has been refused with its request. */
     FieldWriter string(String valueOrNull) {
         if (valueOrNull == null) {
             return int16(-1);

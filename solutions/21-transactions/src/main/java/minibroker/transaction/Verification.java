@@ -10,6 +10,7 @@ import java.util.function.Function;
 import minibroker.transaction.TransactionCoordinator.Addition;
 import minibroker.wire.PeerVersions;
 import minibroker.wire.Responder;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -106,6 +107,10 @@ public final class Verification {
         var coordinator = leaders.coordinatorOf(producer.transactionalId());
         if (leaders.isThisBroker(coordinator)) {
             local.add(producer, asked, Addition.ofLeader(!adds), reply, then);
+            return;
+        }
+        if (!StorableTexts.fits(producer.transactionalId())) {      // no coordinator has stored it, and no request can name it
+            then.accept(partition -> Errors.INVALID_PRODUCER_ID_MAPPING);
             return;
         }
         leaders.<AddPartitionsToTxnResponse>send(coordinator, producer.id(), request(producer, asked, adds),

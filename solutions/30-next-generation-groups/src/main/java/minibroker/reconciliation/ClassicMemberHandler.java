@@ -52,7 +52,7 @@ public record ClassicMemberHandler(ConsumerGroupCoordinator groups, RandomGenera
         var group = groups.coordinated(request.groupId()).filter(found -> classic.joinError(context, request) == Errors.NONE);
         if (group.isPresent() && group.get().hasMembers()) {
             join(context, group.get(), MembershipHandler.member(context, request), reply);
-        } else if (group.isPresent() && request.memberId().isEmpty()) {
+        } else if (group.isPresent() && request.memberId().isEmpty() && MembershipHandler.canStoreNewId(context, request)) {
             groups.makeClassic(request.groupId(), reply.guarded(error -> {
                 if (error == Errors.NONE) {
                     join(context, body, reply);                        // from the top, because others may have joined meanwhile
