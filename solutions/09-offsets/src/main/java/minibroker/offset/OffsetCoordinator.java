@@ -28,6 +28,7 @@ import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -40,6 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State, PartitionListener {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCoordinator.class);
     private static final int RETRY_MS = 1_000;
+    private static final int MAX_KEY_BYTES = 2 * StorableTexts.MAX_BYTES;              // a group id, a topic and some numbers
+    private static final int MAX_EMPTY_GROUP_BYTES = StorableTexts.MAX_BYTES + 24;     // a protocol type and the other fields
 
     private final Clock clock;
     private final CoordinatorLog log;
@@ -313,11 +316,30 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
     public static Optional<CoordinatorRecord> parse(Record record) {
         try {
-            return CoordinatorRecordCodec.read(record.key(), record.value()).filter(parsed -> parsed.groupId() != null);
+            var parsed = CoordinatorRecordCodec.read(record.key(), record.value());
+            if (parsed.isPresent() && hasWrongLength(record, parsed.get())) {
+                throw new IllegalArgumentException("a text has a wrong length");
+            }
+            return parsed;
         } catch (RuntimeException e) {                                            // invalid lengths cause several kinds
-            LOG.error("{}, offset {}: the record cannot be parsed", OffsetSettings.TOPIC, record.offset(), e);
+            LOG.error("{}, offset {}: the record cannot be parsed, and is skipped", OffsetSettings.TOPIC, record.offset(), e);
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns true if the length of a text has overflowed, as it could before release 24. The text is then read as null or cut
+     * short, and the next fields are read from its middle. Such a key can even look like another group's.
+     */
+    private static boolean hasWrongLength(Record record, CoordinatorRecord parsed) {
+        if (parsed.groupId() == null || record.key().remaining() > MAX_KEY_BYTES) {
+            return true;
+        }
+        if (parsed instanceof OffsetCommit commit) {
+            return commit.partition().topic() == null;
+        }
+        var group = ((GroupState) parsed).value();                                // misplaced members can't be read at all
+        return group != null && group.members().isEmpty() && record.value().remaining() > MAX_EMPTY_GROUP_BYTES;
     }
 
     /** Applies a record of the log. One that belongs to a transaction is applied when that is committed. */

@@ -24,6 +24,8 @@ import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.RemoveTopicRecord;
 import minibroker.metadata.MetadataRecord.TopicRecord;
+import minibroker.offset.CoordinatorRecord.GroupState;
+import minibroker.offset.CoordinatorRecord.OffsetCommit;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
@@ -40,6 +42,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -186,6 +190,27 @@ class OffsetCoordinatorTest {
         leadAndLoad();
 
         assertThat(offsets.offsets(GROUP).get(READINGS).offset()).isEqualTo(42);
+    }
+
+    @ParameterizedTest(name = "{0} bytes too many")
+    @ValueSource(ints = {1 << 15, 1 << 16})
+    @DisplayName("skips the records in which an earlier release has let the length of a text overflow")
+    void skipsOverflowedTexts(int extraBytes) {
+        leadAndLoad();
+        commit(42);
+        var bad = "\ufffd".repeat(extraBytes / 3) + "x".repeat(extraBytes % 3);
+        var likeOurKey = GROUP + "\0\10readings\0\0\0\0";                       // what follows the group id in the real key
+        var empty = new GroupMetadata("consumer" + bad, 1, null, null, List.of());
+        var damaged = List.of(new OffsetCommit(GROUP + bad, READINGS, committed(7)), new GroupState("other", empty, 1),
+                new OffsetCommit(likeOurKey + "x".repeat(extraBytes - 14), READINGS, committed(7)),
+                new GroupState("other" + bad, GroupMetadata.NEW, 1));
+        onLoop(() -> leader.append(HOME, offsets.batchOf(damaged).build(), AppendOrigin.CLIENT, (short) 1, 1_000,
+                outcome -> assertThat(outcome.error()).isEqualTo(Errors.NONE)));
+
+        reload();
+
+        assertThat(offsets.offsets(GROUP).get(READINGS).offset()).isEqualTo(42);
+        assertThat(groups.groupIds()).containsExactly(GROUP);
     }
 
     @Test
