@@ -41,9 +41,13 @@ final class Follower {
         return leaderHighWatermark;
     }
 
-    /** Returns true from when the disk rejects a committed record until the log has all of them. */
+    /** Returns true from when the disk rejects a committed record or a leader's epoch, until the log has caught up. */
     boolean isLeftBehind() {
         return isLeftBehind;
+    }
+
+    void setLeftBehind(boolean isLeftBehind) {
+        this.isLeftBehind = isLeftBehind;
     }
 
     /** Sends the next request, if there is a leader and everything received so far is on disk. */
@@ -88,7 +92,7 @@ final class Follower {
         try {
             rules.follow(answer.match(), records, answer.highWatermark());
             leaderHighWatermark = Math.max(leaderHighWatermark, answer.highWatermark());
-            isLeftBehind &= log.end().offset() < answer.highWatermark();
+            isLeftBehind &= lacksCommitted(answer.highWatermark());
         } catch (IOException e) {
             diskFailed(e, answer.highWatermark());
         }
@@ -127,13 +131,18 @@ final class Follower {
     /** A node that is left behind falls silent. So the leader sends it a request, and the response tells it the reason. */
     private void diskFailed(IOException why, long highWatermark) {
         var wasLeftBehind = isLeftBehind;
-        isLeftBehind = log.end().offset() < highWatermark;
+        isLeftBehind = lacksCommitted(highWatermark);
         if (failedAt != log.end().offset() || isLeftBehind != wasLeftBehind) {
             LOG.error("cannot store the metadata{}; trying again until the disk works: {}",
                     isLeftBehind ? ", so this broker serves no clients" : "", why.toString());
         }
         failedAt = log.end().offset();
         pause(isLeftBehind ? retryLeftBehindMs : RETRY_MS);
+    }
+
+    /** A new leader knows no high watermark at first, so its answer can't show that this node has caught up. */
+    private boolean lacksCommitted(long highWatermark) {
+        return highWatermark == LeaderState.UNKNOWN ? isLeftBehind : log.end().offset() < highWatermark;
     }
 
     private void pause() {

@@ -113,7 +113,7 @@ final class RaftNode {
 
     /** Returns true if the other nodes go on without this one, because its disk rejects their records or their new epoch. */
     boolean isLeftBehind() {
-        return leader == null && (follower.isLeftBehind() || !isSaved && state.leaderId() != QuorumState.NOBODY);
+        return leader == null && follower.isLeftBehind();
     }
 
     // ---- events ----
@@ -132,6 +132,9 @@ final class RaftNode {
             rights.copied(log.highWatermark(), knownHighWatermark());
             isSaved = saveVote();
             if (!isSaved) {
+                if (state.leaderId() != QuorumState.NOBODY) {
+                    follower.setLeftBehind(true);
+                }
                 return;
             }
             startLeading();
@@ -172,6 +175,7 @@ final class RaftNode {
     private void startLeading() {
         if (leader == null && state.isLeader()) {
             leader = new Leader(this, config, log, loop);
+            follower.setLeftBehind(false);              // only a node with all committed records is elected
         }
     }
 
