@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * One group on its coordinator: a {@link ConsumerGroup}, the deadlines of its members, and the rule for when they get a response.
  *
  * <p><b>Invariant:</b> a member is only told an assignment that is committed. Otherwise the next coordinator might not know that
- * it owns a partition, and give that to another member. Loop thread only.
+ * it owns a partition, and give that to another member. And it gets a partition only after a write, because that shows that
+ * this broker is still the coordinator. Loop thread only.
  */
 final class CoordinatedConsumerGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatedConsumerGroup.class);
@@ -116,6 +117,9 @@ final class CoordinatedConsumerGroup implements Group {
         var memberId = heartbeat.memberId();
         var before = group.current(memberId).assignment().assigned();
         var after = decide(change, heartbeat, topicsMayHaveChanged(heartbeat), matching).current(memberId);
+        if (heartbeat.isFull()) {
+            writeUnlessOwned(memberId, after, heartbeat.reported().orElseThrow());
+        }
         tell(memberId, change, heartbeat.isFull() || !after.assignment().assigned().equals(before), then);
         // If the log has rejected the change, the group has not followed the topics, so the next heartbeat must check them again.
         var wasAppended = group.members().containsKey(memberId) && group.epoch() == change.result().epoch();
@@ -132,6 +136,13 @@ final class CoordinatedConsumerGroup implements Group {
             budget.count(after);
         }
         return after;
+    }
+
+    /** Makes the next answer wait for a write if it gives the member a partition, which a newer coordinator may have moved. */
+    private void writeUnlessOwned(String memberId, CurrentAssignment told, Set<Partition> owned) {
+        if (!owned.containsAll(told.assignment().assigned())) {
+            committed.remove(memberId);
+        }
     }
 
     /** Writes the change, and answers when the assignment of the member is committed. */
@@ -209,6 +220,7 @@ final class CoordinatedConsumerGroup implements Group {
     /** For a request that {@link Admission} has accepted. Calls {@code then} once, with partitions unless the write fails. */
     void sync(String memberId, Consumer<Answer> then) {
         steps.cancel(memberId);
+        writeUnlessOwned(memberId, group.current(memberId), Set.of());       // SyncGroup doesn't report any partitions
         tell(memberId, change(), true, then);
     }
 

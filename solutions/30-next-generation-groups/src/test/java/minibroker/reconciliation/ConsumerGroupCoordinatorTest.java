@@ -47,10 +47,12 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
+import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -59,9 +61,12 @@ import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.apache.kafka.common.requests.JoinGroupResponse;
+import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The coordinator of groups with member epochs")
 class ConsumerGroupCoordinatorTest {
@@ -128,6 +133,43 @@ class ConsumerGroupCoordinatorTest {
         admitted = Errors.NOT_ENOUGH_REPLICAS;
 
         assertThat(error(heartbeat("a", epoch))).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    @DisplayName("writes nothing for a full heartbeat of a member that has all its partitions")
+    void writesNothingForOwnedPartitions() {
+        var epoch = ask(join("a")).memberEpoch();
+        admitted = Errors.NOT_ENOUGH_REPLICAS;
+
+        assertThat(error(join("a").setMemberEpoch(epoch).setTopicPartitions(owning(0, 1)))).isEqualTo(Errors.NONE);
+    }
+
+    @ParameterizedTest(name = "it joins again: {0}")
+    @ValueSource(booleans = {true, false})
+    @DisplayName("gives a member no partition from memory, because it may have been replaced")
+    void noPartitionFromMemory(boolean joinsAgain) {
+        var epoch = ask(join("a")).memberEpoch();
+        var request = joinsAgain ? join("a") : join("a").setMemberEpoch(epoch).setTopicPartitions(owning(0));
+        replicated = Errors.REQUEST_TIMED_OUT;
+        assertThat(error(request)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        replicated = Errors.NONE;
+        assertThat(ask(request).assignment().topicPartitions().get(0).partitions()).containsExactly(0, 1);
+    }
+
+    @Test
+    @DisplayName("does the same for the SyncGroup of a classic member")
+    void noPartitionFromMemoryInSync() {
+        var epoch = ask(join("a")).memberEpoch();
+        joinClassic("b");
+        ask(heartbeat("a", epoch));
+        ask(heartbeat("a", epoch).setTopicPartitions(owning(0)));
+        var sync = new SyncGroupRequest(
+                new SyncGroupRequestData().setGroupId(GROUP).setMemberId("b").setGenerationId(joinClassic("b")), (short) 1);
+        assertThat(group().current("b").assignment().assigned()).hasSize(1);
+        replicated = Errors.REQUEST_TIMED_OUT;
+
+        assertThat(ask(classicMembers()::sync, sync).errorCounts()).containsOnlyKeys(Errors.COORDINATOR_NOT_AVAILABLE);
     }
 
     @Test
@@ -376,6 +418,10 @@ class ConsumerGroupCoordinatorTest {
     private static ConsumerGroupHeartbeatRequestData join(String memberId) {
         return heartbeat(memberId, Heartbeat.JOIN).setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS)
                 .setSubscribedTopicNames(List.of("readings")).setTopicPartitions(List.of());
+    }
+
+    private static List<TopicPartitions> owning(Integer... numbers) {
+        return List.of(new TopicPartitions().setTopicId(READINGS).setPartitions(List.of(numbers)));
     }
 
     private Errors error(ConsumerGroupHeartbeatRequestData request) {
