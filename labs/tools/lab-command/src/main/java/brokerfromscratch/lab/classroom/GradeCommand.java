@@ -125,11 +125,11 @@ public final class GradeCommand implements Callable<Integer> {
             var submissions = input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked"));
             var scorers = scorers(submissions, input.extra, runner, terminal);
             scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
-            var grades = new Grading(submissions, input.inbox.folder().toString(), terminal, run -> save(book, run, files))
-                .run(scorers, jobs);
+            var grading = new Grading(submissions, input.inbox.folder().toString(), terminal, run -> save(book, run, files));
+            var grades = grading.run(scorers, jobs);
             var term = save(book, grades, files);
             writeFeedback(term, files, repository);
-            var summary = new GradeSummary(term, grades, terminal);
+            var summary = new GradeSummary(term, grades, grading.labsOfFiles(), terminal);
             summary.tellResults();
             summary.tellFiles(out, repository);
             writeImports(grades, term, files, terminal);

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -13,9 +14,10 @@ import java.util.stream.Collectors;
 /**
  * Tells the instructor what a run has found, and where its files are.
  *
- * @param grades of this run
+ * @param grades      of this run
+ * @param labsOfFiles see {@link Grading#labsOfFiles}
  */
-record GradeSummary(Term term, List<Grade> grades, Terminal terminal) {
+record GradeSummary(Term term, List<Grade> grades, Map<Grade.Origin, String> labsOfFiles, Terminal terminal) {
 
     void tellResults() {
         var counts = grades.stream().collect(Collectors.groupingBy(Grade::state, TreeMap::new, Collectors.counting()));
@@ -27,7 +29,7 @@ record GradeSummary(Term term, List<Grade> grades, Terminal terminal) {
         }
         Predicate<Term.Row> isNew = row -> grades.stream().anyMatch(grade -> grade.lab().equals(row.grade().lab()))
             && grades.stream().anyMatch(grade -> grade.origin().equals(row.grade().origin()));
-        var sameNames = new SameNames(term, isNew, terminal);
+        var sameNames = new SameNames(term, isNew, labsOfFiles, terminal);
         var unknown = term.everybody().stream().filter(name -> !term.roster().has(name) && !sameNames.isUnclear(name)).toList();
         if (!term.roster().people().isEmpty() && !unknown.isEmpty()) {
             terminal.tell("unknown", "not in the roster: %s", String.join("; ", unknown));
@@ -35,8 +37,9 @@ record GradeSummary(Term term, List<Grade> grades, Terminal terminal) {
         sameNames.tell();
         tellWho("pairs", "", isNew.and(row -> row.people().size() > 1));
         tellWho("copies", "notes on ", isNew.and(row -> !row.copies().isEmpty()));
-        term.rows().stream().filter(isNew.and(row -> !row.grade().madeFor().isEmpty()))
-            .forEach(row -> terminal.tell("other lab", "%s, %s: %s", row.name(), row.grade().lab(), row.grade().madeFor()));
+        term.rows().stream().filter(isNew.and(row -> !term.lackingRightFile(row).isEmpty()))
+            .forEach(row -> terminal.tell("other lab", "%s, %s: %s", String.join(" & ", term.lackingRightFile(row)),
+                row.grade().lab(), row.grade().madeFor()));
         term.rows().stream().filter(isNew).forEach(this::tellWhoWrote);
         if (term.rows().stream().anyMatch(isNew.and(row -> row.grade().countsTasks()))) {
             terminal.tell("", SameAsOurs.CAUTION);

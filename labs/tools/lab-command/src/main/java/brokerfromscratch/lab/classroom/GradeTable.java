@@ -75,7 +75,7 @@ record GradeTable(Term term, Feedback feedback) {
         putPoints(columns, "optional points", person -> Optional.of(term.sum(person, Grade::optional)));
         columns.put("core percent", person -> term.sum(person, Grade::core).percent());
         columns.put("copies", person -> notesOf(person, Term.Row::copies));
-        columns.put("notes", person -> notesOf(person, term::notesInTotals));
+        columns.put("notes", this::notesInTotals);
         if (countsTasks()) {
             columns.put("same as ours", person -> term.sameAsOurs(person).count());
         }
@@ -135,12 +135,16 @@ record GradeTable(Term term, Feedback feedback) {
             term.sum(person, Grade::optional).points(), term.points(person), copies.isEmpty() ? "" : " <mark>same code</mark>",
             TaskTable.small(term.sameAsOurs(person).inWords()),
             each(labs, lab -> term.counted(person, lab).map(Term.Row::grade).map(GradeTable::cell).orElse("<td>missing</td>")),
-            html(copies), html(notesOf(person, term::notesInTotals)));
+            html(copies), html(notesInTotals(person)));
     }
 
     private static String cell(Grade grade) {
         return grade.core().map(score -> grade.state() != Grade.State.NOT_GRADED ? TableEscapes.cell(score)
             : "<td>" + score.inWords() + "<small>not graded</small></td>").orElse("<td>" + grade.result() + "</td>");
+    }
+
+    private String notesInTotals(String person) {
+        return notesOf(person, row -> term.notesInTotals(person, row));
     }
 
     private String notesOf(String person, Function<Term.Row, String> kind) {

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -50,6 +51,16 @@ final class Grading {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Returns the number of the lab for which each hand-in file of this run was made. Other submissions name none. */
+    Map<Grade.Origin, String> labsOfFiles() {
+        var labs = new HashMap<Grade.Origin, String>();
+        for (int index = 0; index < submissions.size(); index++) {
+            var origin = origins.get(index);
+            submissions.get(index).madeFor().ifPresent(lab -> labs.put(origin, lab));
+        }
+        return labs;
     }
 
     private Grade grade(int index, Map<CourseLab, LabScorer> scorers) {

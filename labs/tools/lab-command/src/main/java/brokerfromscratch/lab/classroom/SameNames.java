@@ -3,14 +3,16 @@ package brokerfromscratch.lab.classroom;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.LearnerContext;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
  * Tells the instructor where one name may stand for several people, and how to tell them apart.
  *
- * @param isNew true for the rows of this run
+ * @param isNew       true for the rows of this run
+ * @param labsOfFiles see {@link Grading#labsOfFiles}
  */
-record SameNames(Term term, Predicate<Term.Row> isNew, Terminal terminal) {
+record SameNames(Term term, Predicate<Term.Row> isNew, Map<Grade.Origin, String> labsOfFiles, Terminal terminal) {
 
     /** Returns true if this row of the totals belongs to nobody because its name fits several people in the roster. */
     boolean isUnclear(String person) {
@@ -73,16 +75,25 @@ record SameNames(Term term, Predicate<Term.Row> isNew, Terminal terminal) {
     }
 
     /** It's usual that both of a pair hand in their file, and that a new pair hands in one partner's homework later. */
-    private static boolean mayBeNamesakes(Term.Row one, Term.Row other) {
+    private boolean mayBeNamesakes(Term.Row one, Term.Row other) {
         var origin = one.grade().origin();
-        if (origin.fromPlatform()) {
+        if (origin.fromPlatform() || !madeFor(one.grade()).equals(madeFor(other.grade()))) {
             return false;
         }
         return one.people().equals(other.people()) ? one.people().size() == 1
             : origin.folder().equals(other.grade().origin().folder());
     }
 
+    /** Leaves out the files of other weeks if there is one that was made for this lab. */
     private List<Term.Row> graded(String person, String lab) {
-        return term.rowsOf(person).stream().filter(row -> row.grade().lab().equals(lab) && row.grade().hasResults()).toList();
+        var all = term.rowsOf(person).stream().filter(row -> row.grade().lab().equals(lab) && row.grade().hasResults()).toList();
+        var forThisLab = all.stream().filter(row -> lab.startsWith(madeFor(row.grade()))).toList();
+        return forThisLab.isEmpty() ? all : forThisLab;
+    }
+
+    /** Returns the number of the lab for which a file was made. The grade book remembers only an earlier one, in a note. */
+    private String madeFor(Grade grade) {
+        var noted = grade.madeFor().replaceAll("\\D", "");
+        return labsOfFiles.getOrDefault(grade.origin(), noted.isEmpty() ? grade.lab().substring(0, 2) : noted);
     }
 }

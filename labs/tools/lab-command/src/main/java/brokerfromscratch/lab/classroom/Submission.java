@@ -6,6 +6,7 @@ import brokerfromscratch.lab.project.Earned;
 import brokerfromscratch.lab.project.ProjectRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -87,9 +88,13 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
 
     /** Returns a note if the file was made for an earlier lab. One for a later lab is usual, because it can have homework. */
     List<String> noteOnLab() {
-        var madeFor = String.valueOf(sheet.lab());
-        var isEarlier = lab != null && madeFor.matches("\\d\\d") && madeFor.compareTo(lab.lab()) < 0;
-        return isEarlier ? List.of(Grade.MADE_FOR + madeFor + ".") : List.of();
+        return madeFor().filter(number -> lab != null && number.compareTo(lab.lab()) < 0)
+            .map(number -> Grade.MADE_FOR + number + ".").stream().toList();
+    }
+
+    /** Returns the number of the lab that a hand-in file names. */
+    Optional<String> madeFor() {
+        return Optional.ofNullable(sheet.lab()).filter(number -> number.matches("\\d\\d"));
     }
 
     /** Returns {@code 02-segments}, or an empty text. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,7 @@ final class Term {
     private final Map<String, List<Row>> byPerson = new TreeMap<>(Comparator.<String, String>comparing(name -> name, BY_NAME)
         .thenComparing(Comparator.naturalOrder()));
     private final Map<List<String>, List<Grade>> byFingerprint = new HashMap<>();
+    private final Set<List<String>> withRightFile = new HashSet<>();        // a lab and a person
     private final Map<Grade.Origin, String> lastLabs;               // the last lab for which each file was graded
     private final Map<String, Grade> withMostChecks;                // by lab; an instructor can add checks between two runs
 
@@ -55,6 +57,8 @@ final class Term {
             BinaryOperator.maxBy(Comparator.comparingInt(grade -> grade.total().orElse(Grade.Score.ZERO).maxPoints()))));
         grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->
             byFingerprint.computeIfAbsent(List.of(grade.lab(), print), any -> new ArrayList<>()).add(grade)));
+        grades.stream().filter(grade -> grade.madeFor().isEmpty())
+            .forEach(grade -> peopleOf(grade).forEach(person -> withRightFile.add(List.of(grade.lab(), person))));
         grades.stream().collect(Collectors.groupingBy(grade -> List.of(grade.lab(), peopleOf(grade)), LinkedHashMap::new,
             Collectors.toList())).values().forEach(this::addRows);
         roster.people().forEach(person -> labs().stream().filter(lab -> counted(person.shown(), lab).isEmpty()).toList()
@@ -66,6 +70,12 @@ final class Term {
 
     List<String> peopleOf(Grade grade) {
         return people.of(grade.origin()).people();
+    }
+
+    /** Returns the people of a row who have only files for earlier labs. Last week's file may lie beside this week's. */
+    List<String> lackingRightFile(Row row) {
+        return row.grade.madeFor().isEmpty() ? List.of()
+            : row.people.stream().filter(person -> !withRightFile.contains(List.of(row.grade.lab(), person))).toList();
     }
 
     List<AuthorMatcher.Doubt> doubtsOf(Row row) {
@@ -219,10 +229,11 @@ final class Term {
     }
 
     /** Returns the notes of a row on whose work it is, on its lab, on lateness, on our code in it, and on the unjudged tasks. */
-    String notesInTotals(Row row) {
+    String notesInTotals(String person, Row row) {
+        var madeFor = lackingRightFile(row).contains(person) ? row.grade.madeFor() : "";
         return row.grade.state() == Grade.State.MISSING ? ""
             : Stream.concat(ofOrigin(row.grade.origin()),
-                    Stream.of(row.grade.madeFor(), row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
+                    Stream.of(madeFor, row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
                         new SameAsOurs(row.grade.counted()).note()))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" "));
     }

@@ -20,6 +20,7 @@ class EarlierLabTest {
     private static final String NOTE = "The hand-in file was made for lab 01.";
 
     private final List<Terminal.Said> printed = new ArrayList<>();
+    private Map<Grade.Origin, String> labsOfFiles;
 
     @TempDir
     private Path folder;
@@ -31,7 +32,7 @@ class EarlierLabTest {
 
         assertThat(term.rows()).singleElement().satisfies(row -> {
             assertThat(row.notes()).isEqualTo(NOTE);
-            assertThat(term.notesInTotals(row)).isEqualTo(NOTE);
+            assertThat(term.notesInTotals("Student A", row)).isEqualTo(NOTE);
         });
         assertThat(printed).extracting(Terminal.Said::text).contains("  other lab  Student A, 02-segments: " + NOTE);
     }
@@ -44,6 +45,14 @@ class EarlierLabTest {
         assertThat(printed).noneMatch(line -> line.text().contains("made for"));
     }
 
+    @Test
+    @DisplayName("is known to be made for a later lab, although no note says so")
+    void later() throws Exception {
+        var row = graded("\"07\"").rows().get(0);
+
+        assertThat(labsOfFiles).containsExactly(Map.entry(row.grade().origin(), "07"));
+    }
+
     /** The file has no sources, so no checks run. */
     private Term graded(String labInFile) throws IOException, InterruptedException {
         var small = SmallClass.in(folder);
@@ -51,9 +60,11 @@ class EarlierLabTest {
         var inbox = Inbox.of(folder.resolve("sent"), small.repository());
         var sent = inbox.read(inbox.sent(List.of()), Course.of(small.repository()), small.lab(), folder.resolve("work"));
         var terminal = Terminal.recording(printed);
-        var grades = new Grading(sent, "sent", terminal, any -> { }).run(Map.of(), 1);
+        var grading = new Grading(sent, "sent", terminal, any -> { });
+        var grades = grading.run(Map.of(), 1);
+        labsOfFiles = grading.labsOfFiles();
         var term = new Term(grades, Roster.NONE);
-        new GradeSummary(term, grades, terminal).tellResults();
+        new GradeSummary(term, grades, labsOfFiles, terminal).tellResults();
         return term;
     }
 }

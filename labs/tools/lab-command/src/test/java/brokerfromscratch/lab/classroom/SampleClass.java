@@ -51,7 +51,7 @@ record SampleClass(List<Grade> grades, Roster roster) {
 
     String summaryOfRun(List<Grade> run) {
         var printed = new ArrayList<Terminal.Said>();
-        new GradeSummary(new Term(grades, roster), run, Terminal.recording(printed)).tellResults();
+        new GradeSummary(new Term(grades, roster), run, Map.of(), Terminal.recording(printed)).tellResults();
         return printed.stream().map(Terminal.Said::text).collect(Collectors.joining("\n"));
     }
 }
