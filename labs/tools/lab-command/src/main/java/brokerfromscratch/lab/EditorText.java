@@ -6,6 +6,8 @@ import java.util.Arrays;
 
 /** Decodes texts as people's editors save them. */
 public final class EditorText {
+    private static final Charset WESTERN = Charset.forName("windows-1252");
+
     private EditorText() {}
 
     /** Returns the text with line feeds, and without a byte order mark. */
@@ -26,6 +28,11 @@ public final class EditorText {
         return Arrays.equals(text.getBytes(encodingOf(bytes)), bytes);
     }
 
+    /** Returns false if the text isn't UTF-8 or UTF-16. It is then read as Windows-1252, which is only a guess. */
+    public static boolean isUnicode(byte[] bytes) {
+        return !encodingOf(bytes).equals(WESTERN);
+    }
+
     /** A source begins with a character of ASCII, which has a zero byte in UTF-16. */
     private static Charset encodingOf(byte[] bytes) {
         if (bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)) {
@@ -35,6 +42,6 @@ public final class EditorText {
             return StandardCharsets.UTF_16BE;
         }
         var isUtf8 = Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes);
-        return isUtf8 ? StandardCharsets.UTF_8 : Charset.forName("windows-1252");
+        return isUtf8 ? StandardCharsets.UTF_8 : WESTERN;
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.LocalPaths;
@@ -74,7 +75,8 @@ public final class GradeCommand implements Callable<Integer> {
     private boolean again;
 
     /** What the arguments name. It's checked first, so that a mistake in them creates no folder for a grade book. */
-    private record Input(Course course, CourseLab only, ExtraChecks extra, Roster people, Inbox inbox, List<Path> sent) {}
+    private record Input(Course course, CourseLab only, ExtraChecks extra, Roster people, boolean isEncodingGuessed, Inbox inbox,
+        List<Path> sent) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -91,11 +93,13 @@ public final class GradeCommand implements Callable<Integer> {
         var only = onlyLab(course);
         var extra = checks == null ? ExtraChecks.NONE : ExtraChecks.in(checks, course);
         var people = roster == null ? null : RosterFile.read(roster);
+        var isEncodingGuessed = roster != null && !EditorText.isUnicode(Files.readAllBytes(roster));
         var inbox = Inbox.of(folder, repository);
         out = out == null ? inbox.folder().resolve(OUT) : out;
         var sent = inbox.sent(ours(repository));
         try (var alone = GradeBook.lock(out)) {
-            return grade(new Input(course, only, extra, people, inbox, sent), alone, repository, terminal, engines);
+            return grade(new Input(course, only, extra, people, isEncodingGuessed, inbox, sent), alone, repository, terminal,
+                engines);
         }
     }
 
@@ -131,6 +135,9 @@ public final class GradeCommand implements Callable<Integer> {
             writeFeedback(term, files, repository);
             var summary = new GradeSummary(term, grades, grading.labsOfFiles(), terminal);
             summary.tellResults();
+            if (input.isEncodingGuessed) {
+                summary.tellEncoding(roster);
+            }
             summary.tellFiles(out, repository);
             writeImports(grades, term, files, terminal);
             summary.tellWhatCounts(byTasks);

@@ -46,6 +46,17 @@ record GradeSummary(Term term, List<Grade> grades, Map<Grade.Origin, String> lab
         }
     }
 
+    /** Call this for a roster that isn't Unicode. In a wrong code page, only the letters outside ASCII change. */
+    void tellEncoding(Path roster) {
+        var labs = grades.stream().map(Grade::lab).collect(Collectors.toSet());
+        var missing = term.rows().stream()
+            .filter(row -> labs.contains(row.grade().lab()) && row.grade().state() == Grade.State.MISSING);
+        if (missing.anyMatch(row -> !row.name().matches("\\p{ASCII}*"))) {
+            terminal.tell("roster", "%s isn't Unicode, so it was read as Windows-1252 (Western European).", roster.getFileName());
+            terminal.tell("", "If a missing name looks wrong, save the roster as \"CSV UTF-8\" and run this command again.");
+        }
+    }
+
     void tellFiles(Path out, Repository repository) {
         terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
         terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
