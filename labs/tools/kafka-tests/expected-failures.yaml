@@ -122,6 +122,16 @@
     - PlaintextConsumerTest.testAsyncConsumerCloseLeavesGroupOnInterrupt
 
 - kind: DIFFERENCE
+  line: A request can succeed within a millisecond
+  why: They expect a timeout after 1 ms, so their result depends on the machine's speed. They count as failures.
+  skip: true
+  tests:
+    - DescribeConsumerGroupTest.testDescribeGroupMembersWithShortInitializationTimeout
+    - DescribeConsumerGroupTest.testDescribeGroupOffsetsWithShortInitializationTimeout
+    - DescribeConsumerGroupTest.testDescribeGroupStateWithShortInitializationTimeout
+    - DescribeConsumerGroupTest.testDescribeGroupWithShortInitializationTimeout
+
+- kind: DIFFERENCE
   line: For a topic that does not exist, or whose name is too long for a move, the errors differ
   errors: ["PlaintextAdminIntegrationTest.scala:763", "Expected InvalidTopicException"]
   tests:
