@@ -15,11 +15,12 @@ import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Answers an OffsetFetch with {@code requireStable} only if this broker is still the coordinator. One that was cut off and
- * replaced has old offsets, and a program that continued there would repeat committed transactions.
+ * Proves that this broker is still the coordinator before it answers an OffsetFetch with {@code requireStable}. One that was cut
+ * off and replaced has old offsets, and a program that continued there would repeat committed transactions.
  *
- * <p>The proof is a committed record, so it is made only where it is needed: in a cluster that uses transactions, for a group
- * without members. The commits of members are fenced by their generation.
+ * <p>The proof is a committed record, which takes time. It is made only in a cluster that uses transactions, for a group
+ * without members. So a member can still get old offsets from a replaced coordinator, as in Kafka. Its generation doesn't fence
+ * the repeated work, because a generation survives a failover.
  */
 public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinator groups, OffsetCoordinator offsets,
         ApiHandler next) implements ApiHandler {
