@@ -113,9 +113,9 @@ final class Command<T> {
         StoppedBroker.beginCommand();
         try {
             thread.start();
-            while (isInterruptible && thread.isAlive()) {
+            for (long waitedMs = 0; isInterruptible && thread.isAlive(); waitedMs += WATCH_INTERVAL_MS) {
                 OwnBroker.watcher().requireNoFailure();
-                StoppedBroker.requireNone();
+                StoppedBroker.requireNone(waitedMs);
                 thread.join(WATCH_INTERVAL_MS);
             }
             thread.join();

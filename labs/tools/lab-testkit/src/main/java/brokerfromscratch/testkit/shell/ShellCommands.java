@@ -126,6 +126,10 @@ public final class ShellCommands {
         return cluster.bootstrapServers().split(",")[cluster.brokerIds().indexOf(brokerId)];
     }
 
+    static boolean hasCluster() {
+        return cluster != null;
+    }
+
     /** Returns the cluster, for everything without a command of its own. */
     public static Cluster cluster() {
         if (cluster == null) {
@@ -148,13 +152,6 @@ public final class ShellCommands {
             out.printf("broker %d is gone%n", brokerId);
             Quorum.remarkOnLossOf(brokerId);
         });
-    }
-
-    /** Lets the commands treat a broker whose thread has ended like a killed one. Any thread may call this. */
-    static void markAsDown(int brokerId) {
-        if (cluster instanceof LinkedCluster linked && linked.brokerIds().contains(brokerId)) {
-            linked.kill(brokerId);
-        }
     }
 
     /** Starts the only broker again. */

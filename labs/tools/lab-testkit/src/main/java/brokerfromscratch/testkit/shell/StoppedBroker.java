@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.shell;
 
+import brokerfromscratch.testkit.faults.LinkedCluster;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -13,8 +14,9 @@ import java.util.stream.Stream;
 final class StoppedBroker {
     private static final Pattern BROKER_THREAD = Pattern.compile("minibroker-(\\d+)");
     private static final int FRAMES_SHOWN = 4;
+    private static final long LONGEST_WAIT_MS = 1_500;
 
-    private static volatile String failure;                 // null unless a broker has stopped since the command began
+    private static volatile String failure;                 // null without one
 
     private StoppedBroker() {}
 
@@ -30,7 +32,9 @@ final class StoppedBroker {
         var id = Integer.parseInt(broker.group(1));
         Screen.say("%s%n%sThat has stopped broker %d. To run corrected code, type /exit and open the shell again.",
             cause, framesOf(cause), id);
-        ShellCommands.markAsDown(id);
+        if (ShellCommands.hasCluster() && ShellCommands.cluster() instanceof LinkedCluster linked) {
+            linked.kill(id);                                // so that the commands know that it's down
+        }
         failure = "broker " + id + " has stopped";
     }
 
@@ -47,13 +51,16 @@ final class StoppedBroker {
         return file != null && file.getProtocol().equals("file");
     }
 
+    /** Forgets the failure if the cluster can work without that broker, or has been restarted or replaced. */
     static void beginCommand() {
-        failure = null;
+        if (failure != null && (!ShellCommands.hasCluster() || ClusterView.hasMajority())) {
+            failure = null;
+        }
     }
 
-    /** Throws an exception if a broker has stopped during this command. */
-    static void requireNone() {
-        if (failure != null) {
+    /** Throws an exception if a command is waiting after a broker has stopped. A quick one, such as a look at files, goes on. */
+    static void requireNone(long waitedMs) {
+        if (failure != null && waitedMs >= LONGEST_WAIT_MS) {
             throw new Refusal(failure);
         }
     }

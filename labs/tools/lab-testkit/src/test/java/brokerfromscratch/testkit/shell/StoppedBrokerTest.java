@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
@@ -35,7 +36,7 @@ class StoppedBrokerTest {
 
     @Test
     @Timeout(60)
-    @DisplayName("is shown with the learner's line, and ends the waiting command, but not the next one")
+    @DisplayName("is shown with the learner's line, and ends each waiting command until the broker is restarted")
     void reported() {
         var broker = new Thread(() -> StateChange.run("a replay", StoppedBrokerTest::slip), "minibroker-1");
         broker.setUncaughtExceptionHandler(StoppedBroker::threadDied);
@@ -49,6 +50,11 @@ class StoppedBrokerTest {
         assertThat(lines).hasSizeLessThan(7).first().isEqualTo("java.lang.NullPointerException: no offsets");
         assertThat(lines.get(1)).contains("StoppedBrokerTest.slip(StoppedBrokerTest.java:");
         assertThat(Command.call(ClusterView::faults)).containsExactly("broker 1 is down");
+        assertThatThrownBy(() -> StoppedBroker.requireNone(2_000)).as("a later command that waits").isInstanceOf(Refusal.class);
+
+        ShellCommands.restart(1);
+        ShellCommands.kill(1);
+        assertThatCode(() -> StoppedBroker.requireNone(60_000)).as("a wait for a killed broker").doesNotThrowAnyException();
     }
 
     private static void slip() {
