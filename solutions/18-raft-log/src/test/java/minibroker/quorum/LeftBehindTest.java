@@ -23,9 +23,7 @@ class LeftBehindTest {
     @DisplayName("if it has room for a vote, but not for a committed batch")
     void noRoomForABatch() {
         startAndFillOneDisk(3, ROOM_FOR_A_VOTE);
-        var leader = world.leader();
-        List<MetadataRecord> batch = LongStream.range(0, 100).<MetadataRecord>mapToObj(NumberRecord::new).toList();
-        leader.machine.loop().submit(() -> leader.metadata.change(image -> new MetadataChange(batch, error -> {})));
+        proposeALargeBatch();
 
         staysLeftBehindUntilItHasRoom();
     }
@@ -35,7 +33,12 @@ class LeftBehindTest {
     void noRoomForAnEpoch() {
         startAndFillOneDisk(5, 0);
         world.leader().machine.kill();
+        proposeALargeBatch();
+        world.simulation.runFor(5_000);
+        assertThat(full.journal.isLeftBehind()).isTrue();
 
+        leaveRoom(ROOM_FOR_A_VOTE);
+        assertThat(servesWithin(5_000)).as("it serves as soon as it has saved the epoch").isFalse();
         staysLeftBehindUntilItHasRoom();
     }
 
@@ -44,8 +47,22 @@ class LeftBehindTest {
         world.bootAll();
         full = world.node(world.leader().id % nodes + 1);
         world.simulation.runFor(5_000);
+        leaveRoom(roomBytes);
+    }
+
+    private void leaveRoom(long bytes) {
         var disk = full.machine.disk();
-        disk.capacityBytes(disk.totalBytes() - disk.usableBytes() + roomBytes);
+        disk.capacityBytes(disk.totalBytes() - disk.usableBytes() + bytes);
+    }
+
+    private void proposeALargeBatch() {
+        var leader = world.leader();
+        List<MetadataRecord> batch = LongStream.range(0, 100).<MetadataRecord>mapToObj(NumberRecord::new).toList();
+        leader.machine.loop().submit(() -> leader.metadata.change(image -> new MetadataChange(batch, error -> {})));
+    }
+
+    private boolean servesWithin(long ms) {
+        return world.simulation.runUntil(() -> !full.journal.isLeftBehind(), ms);
     }
 
     private void staysLeftBehindUntilItHasRoom() {
@@ -53,10 +70,10 @@ class LeftBehindTest {
         var numbers = world.leader().numbers();
 
         world.leader().machine.kill();
-        assertThat(world.simulation.runUntil(() -> !full.journal.isLeftBehind(), 30_000)).as("it serves too early").isFalse();
+        assertThat(servesWithin(30_000)).as("it serves too early").isFalse();
 
-        full.machine.disk().capacityBytes(1L << 40);
-        assertThat(world.simulation.runUntil(() -> !full.journal.isLeftBehind(), 10_000)).as("it serves again").isTrue();
+        leaveRoom(1L << 40);
+        assertThat(servesWithin(10_000)).as("it serves again").isTrue();
         world.expect(numbers);
     }
 }
