@@ -65,6 +65,9 @@ public final class ProduceHandler implements PacedHandler {
         }
         var results = new ProduceResults(batches.size(), request.acks(), responder);
         Consumer<Map.Entry<TopicIdPartition, PartitionProduceData>> append = batch -> {
+            if (responder.hasFailed()) {
+                return;
+            }
             var partition = batch.getKey();
             var topic = ProduceResponder.topic(partition, now);
             var error = errorBeforeAppend(context, partition.topic(), topic, batch.getValue());

@@ -24,6 +24,7 @@ final class ProduceResponder {
     private final MetadataImage image;
     private final Responder client;
     private int unwritten;
+    private boolean hasFailed;
 
     /** @param batches the number of batches in the request */
     ProduceResponder(ApiContext context, MetadataImage image, Responder client, int batches) {
@@ -31,6 +32,12 @@ final class ProduceResponder {
         this.image = image;
         this.client = client;
         this.unwritten = batches;
+        client.whenFailed(failure -> hasFailed = true);
+    }
+
+    /** Returns true if an exception has ended the request. Its producer has an error, so no further batch may be stored. */
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Is called when a batch is in its log. After the last one, the request's memory is released. */

@@ -35,6 +35,8 @@ import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A Produce request")
 class ProduceHandlerTest {
@@ -44,9 +46,27 @@ class ProduceHandlerTest {
     private final List<Consumer<Errors>> acknowledgements = new ArrayList<>();
     private final List<String> received = new ArrayList<>();
     private ProduceResponse response;
+    private boolean hasBug;                                             // in the step that takes a partition's result
 
     /** What the client receives. */
     private final class Client implements Responder {
+        private Consumer<Throwable> whenFailed = failure -> {};
+
+        @Override
+        public void guard(Runnable step) {
+            if (hasBug) {
+                received.add("failed");
+                whenFailed.accept(new NullPointerException("planted by the test"));
+            } else {
+                step.run();
+            }
+        }
+
+        @Override
+        public void whenFailed(Consumer<Throwable> listener) {
+            whenFailed = listener;
+        }
+
         @Override
         public void reply(AbstractResponse answer) {
             response = (ProduceResponse) answer;
@@ -167,6 +187,18 @@ class ProduceHandlerTest {
         handle(0, 13, new TopicProduceData().setTopicId(ID).setPartitionData(topic("", 2).partitionData()));
         assertThat(received).containsExactly(
                 "closed: a Produce request with acks=0 has failed: readings-2 NOT_LEADER_OR_FOLLOWER");
+    }
+
+    @ParameterizedTest(name = "acks={0}")
+    @ValueSource(ints = {0, 1, ALL})
+    @DisplayName("stores no further batch after a bug has ended it")
+    void endsAtABug(int acks) {
+        hasBug = true;
+
+        handle(acks, 9, topic("readings", 2, 0, 1));                    // the first one has its result immediately
+
+        assertThat(received).containsExactly("failed");
+        assertThat(acknowledgements).isEmpty();
     }
 
     @Test
