@@ -57,7 +57,7 @@ final class Term {
             BinaryOperator.maxBy(Comparator.comparingInt(grade -> grade.total().orElse(Grade.Score.ZERO).maxPoints()))));
         grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->
             byFingerprint.computeIfAbsent(List.of(grade.lab(), print), any -> new ArrayList<>()).add(grade)));
-        grades.stream().filter(grade -> grade.madeFor().isEmpty())
+        grades.stream().filter(Term::isRightFile)
             .forEach(grade -> peopleOf(grade).forEach(person -> withRightFile.add(List.of(grade.lab(), person))));
         grades.stream().collect(Collectors.groupingBy(grade -> List.of(grade.lab(), peopleOf(grade)), LinkedHashMap::new,
             Collectors.toList())).values().forEach(this::addRows);
@@ -72,7 +72,12 @@ final class Term {
         return people.of(grade.origin()).people();
     }
 
-    /** Returns the people of a row who have only files for earlier labs. Last week's file may lie beside this week's. */
+    /** A later lab's file counts if it has work for this lab, too. Otherwise it was rejected, like one for another edition. */
+    private static boolean isRightFile(Grade grade) {
+        return grade.madeFor().isEmpty() && (grade.hasResults() || grade.state() != Grade.State.NOT_GRADED);
+    }
+
+    /** Returns the people of an earlier lab's file who have no right one. Last week's file may lie beside this week's. */
     List<String> lackingRightFile(Row row) {
         return row.grade.madeFor().isEmpty() ? List.of()
             : row.people.stream().filter(person -> !withRightFile.contains(List.of(row.grade.lab(), person))).toList();

@@ -40,6 +40,18 @@ class AllWeeksTest {
     }
 
     @Test
+    @DisplayName("names a student whose only other file can't be graded for this lab")
+    void otherIsRejected() {
+        handIn("Student A", "01");
+        var later = SampleClass.typed("Student A", 1).origin();
+        grades.add(Grade.without(later, SampleClass.LAB, Grade.State.NOT_GRADED, SubmissionReader.OTHER_LAB + "03"));
+        labsOfFiles.put(later, "03");
+
+        assertThat(summary()).contains("other lab  Student A, 02-segments: " + NOTE);
+        assertThat(totals("Student A")).anyMatch(notes -> notes.contains(NOTE));
+    }
+
+    @Test
     @DisplayName("takes two files for namesakes only if they were made for the same lab")
     void namesakes() {
         handIn("Student A", "01", "01", "02", "02");
