@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import minibroker.runtime.StateChange;
 
 /**
  * Reports an exception that has stopped a large broker in this JVM, and ends the command that is waiting. The JVM's own report
@@ -20,7 +21,7 @@ final class StoppedBroker {
 
     private StoppedBroker() {}
 
-    /** Handles any uncaught exception. A disk error or a port in use is no fault of the code, so it is printed as usual. */
+    /** Handles any uncaught exception. An {@code UncheckedIOException}, as for a port in use, is printed as usual. */
     static void threadDied(Thread thread, Throwable thrown) {
         var broker = BROKER_THREAD.matcher(thread.getName());
         if (!broker.matches() || thrown instanceof UncheckedIOException) {
@@ -28,14 +29,20 @@ final class StoppedBroker {
             thrown.printStackTrace();
             return;
         }
-        var cause = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).reduce((outer, inner) -> inner).orElseThrow();
+        var report = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).dropWhile(StoppedBroker::isOurWrapper)
+            .map(each -> "%s%n%s".formatted(each, framesOf(each))).collect(Collectors.joining("Caused by: "));
         var id = Integer.parseInt(broker.group(1));
-        Screen.say("%s%n%sThat has stopped broker %d. To run corrected code, type /exit and open the shell again.",
-            cause, framesOf(cause), id);
+        Screen.say("%sThat has stopped broker %d. To run corrected code, type /exit and open the shell again.", report, id);
         if (ShellCommands.hasCluster() && ShellCommands.cluster() instanceof LinkedCluster linked) {
             linked.kill(id);                                // so that the commands know that it's down
         }
         failure = "broker " + id + " has stopped";
+    }
+
+    /** The learner may wrap an exception, too, and then needs to see their own message. */
+    private static boolean isOurWrapper(Throwable thrown) {
+        var isFromLearner = Stream.of(thrown.getStackTrace()).limit(1).anyMatch(StoppedBroker::isLearners);
+        return thrown.getCause() != null && (thrown instanceof StateChange.Incomplete || !isFromLearner);
     }
 
     /** Returns the learner's lines. If there are none, our code may have failed on a result of theirs. */

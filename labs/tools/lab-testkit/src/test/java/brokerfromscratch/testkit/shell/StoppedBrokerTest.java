@@ -3,6 +3,7 @@ package brokerfromscratch.testkit.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -55,6 +56,19 @@ class StoppedBrokerTest {
         ShellCommands.restart(1);
         ShellCommands.kill(1);
         assertThatCode(() -> StoppedBroker.requireNone(60_000)).as("a wait for a killed broker").doesNotThrowAnyException();
+    }
+
+    @Test
+    @DisplayName("begins with the learner's own message if they have wrapped another exception")
+    void wrapped() {
+        var thrown = catchThrowable(() -> StateChange.run("a replay", () -> {
+            throw new IllegalStateException("my replay has failed", catchThrowable(StoppedBrokerTest::slip));
+        }));
+
+        StoppedBroker.threadDied(new Thread("minibroker-1"), thrown);
+
+        assertThat(said.toString(StandardCharsets.UTF_8)).startsWith("java.lang.IllegalStateException: my replay has failed")
+            .contains("Caused by: java.lang.NullPointerException: no offsets").doesNotContain("halfway");
     }
 
     private static void slip() {
