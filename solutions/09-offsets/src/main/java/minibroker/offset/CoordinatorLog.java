@@ -163,6 +163,11 @@ public final class CoordinatorLog implements PartitionListener {
         return Optional.ofNullable(led.get(partitionOf(key))).map(here -> here.firstImage).orElseGet(image);
     }
 
+    /** Returns the partition and offset of a record that is being loaded, for a message about it. */
+    public String placeOf(Record record) {
+        return (toLoad.isEmpty() ? topic : toLoad.peek().partition.topicPartition()) + ", offset " + record.offset();
+    }
+
     /** Returns the number of the partition that stores the key. */
     public int partitionOf(String key) {
         return CoordinatorTopic.partitionFor(key, partitionCount());

@@ -310,11 +310,11 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     @Override
     public void replay(Record record) {
         parse(record).ifPresentOrElse(this::replay,
-                () -> LOG.warn("{}, offset {}: a record of an unknown kind is ignored", OffsetSettings.TOPIC, record.offset()));
+                () -> LOG.warn("{}: a record of an unknown kind is ignored", log.placeOf(record)));
     }
 
     /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
-    public static Optional<CoordinatorRecord> parse(Record record) {
+    public Optional<CoordinatorRecord> parse(Record record) {
         try {
             var parsed = CoordinatorRecordCodec.read(record.key(), record.value());
             if (parsed.isPresent() && hasWrongLength(record, parsed.get())) {
@@ -322,7 +322,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
             }
             return parsed;
         } catch (RuntimeException e) {                                            // invalid lengths cause several kinds
-            LOG.error("{}, offset {}: the record cannot be parsed, and is skipped", OffsetSettings.TOPIC, record.offset(), e);
+            LOG.error("{}: the record cannot be parsed, and is skipped", log.placeOf(record), e);
             return Optional.empty();
         }
     }

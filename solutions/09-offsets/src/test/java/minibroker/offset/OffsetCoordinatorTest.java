@@ -214,6 +214,31 @@ class OffsetCoordinatorTest {
     }
 
     @Test
+    @DisplayName("can name the partition and offset of each record that it loads")
+    void namesRecords() {
+        leadAndLoad();
+        commit(41);
+        commit(42);
+        var places = new ArrayList<String>();
+        log.begin(new CoordinatorLog.State() {
+            @Override
+            public void replay(Record record) {
+                places.add(log.placeOf(record));
+            }
+
+            @Override
+            public void loaded(Predicate<String> keys) {}
+
+            @Override
+            public void dropped(Predicate<String> keys) {}
+        });
+
+        reload();
+
+        assertThat(places).containsExactly("__consumer_offsets-0, offset 0", "__consumer_offsets-0, offset 1");
+    }
+
+    @Test
     @DisplayName("stops the broker if a bug prevents a replay, because the offsets would be wrong")
     void stopsWhenItCannotReplay() {
         leadAndLoad();

@@ -65,7 +65,7 @@ public final class PendingOffsets implements CoordinatorLog.State {
         } else if (batch.isControl()) {
             var isCommit = TransactionMarker.of(record).isCommit();
             take(batch.producerId(), keys).forEach(key -> end(key, batch.producerId(), isCommit));
-        } else if (OffsetCoordinator.parse(record).orElse(null) instanceof OffsetCommit commit) {
+        } else if (offsets.parse(record).orElse(null) instanceof OffsetCommit commit) {
             offsets.noteTopic(commit);
             byGroup.computeIfAbsent(commit.groupId(), id -> new LinkedHashMap<>())
                     .computeIfAbsent(commit.partition(), partition -> new PendingCommits()).add(batch.producerId(), commit);
@@ -98,7 +98,7 @@ public final class PendingOffsets implements CoordinatorLog.State {
     @Override
     public void replay(Record record) {
         offsets.replay(record);
-        if (!byGroup.isEmpty() && OffsetCoordinator.parse(record).orElse(null) instanceof OffsetCommit commit
+        if (!byGroup.isEmpty() && offsets.parse(record).orElse(null) instanceof OffsetCommit commit
                 && byGroup.containsKey(commit.groupId())) {
             byGroup.get(commit.groupId()).remove(commit.partition());
         }

@@ -200,7 +200,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
             transactionalId = TransactionRecordCodec.readKey(record.key());
             stored = Optional.ofNullable(record.value()).map(TransactionRecordCodec::readValue);
         } catch (RuntimeException e) {                         // a tool may have written it, and the broker must still start
-            LOG.error("{}, offset {}: the record cannot be parsed", TransactionSettings.TOPIC, record.offset(), e);
+            LOG.error("{}: the record cannot be parsed, and is skipped", shared.log().placeOf(record), e);
             return;
         }
         stored.ifPresentOrElse(value -> findOrCreate(transactionalId).replay(value), () -> drop(transactionalId));

@@ -17,7 +17,6 @@ import minibroker.offset.CoordinatorLog;
 import minibroker.offset.CoordinatorRecord;
 import minibroker.offset.CoordinatorRecord.GroupState;
 import minibroker.offset.OffsetCoordinator;
-import minibroker.offset.OffsetSettings;
 import minibroker.reconciliation.CoordinatedConsumerGroup.Answer;
 import minibroker.reconciliation.GroupRecord.TargetEpoch;
 import minibroker.reconciliation.GroupRecordCodec.Stored;
@@ -207,11 +206,11 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
     }
 
     /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
-    private static Optional<Stored> parse(Record record) {
+    private Optional<Stored> parse(Record record) {
         try {
             return Optional.of(GroupRecordCodec.read(record.key(), record.value()));
         } catch (RuntimeException e) {
-            LOG.error("{}, offset {}: the record cannot be parsed", OffsetSettings.TOPIC, record.offset(), e);
+            LOG.error("{}: the record cannot be parsed, and is skipped", below.log().placeOf(record), e);
             return Optional.empty();
         }
     }

@@ -17,7 +17,6 @@ import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.PartitionListener;
 import minibroker.offset.CoordinatorLog;
-import minibroker.offset.OffsetSettings;
 import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.record.BatchBuilder;
@@ -325,11 +324,11 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
     }
 
     /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
-    private static Optional<Stored> parse(Record record) {
+    private Optional<Stored> parse(Record record) {
         try {
             return Optional.of(ShareRecordCodec.read(record.key(), record.value()));
         } catch (RuntimeException e) {
-            LOG.error("{}, offset {}: the record cannot be parsed", OffsetSettings.TOPIC, record.offset(), e);
+            LOG.error("{}: the record cannot be parsed, and is skipped", below.log().placeOf(record), e);
             return Optional.empty();
         }
     }
