@@ -1,5 +1,7 @@
 package brokerfromscratch.testkit.shell;
 
+import static brokerfromscratch.testkit.shell.PrivateFields.read;
+
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
@@ -45,9 +47,9 @@ final class TopologyCopy {
             if (Modifier.isFinal(field.getModifiers()) && !Modifier.isStatic(field.getModifiers())) {
                 Object value = read(original, field.getName());
                 if (value instanceof Map<?, ?> map) {
-                    TopologyCopy.<Map<Object, Object>>read(target, field.getName()).putAll(map);
+                    PrivateFields.<Map<Object, Object>>read(target, field.getName()).putAll(map);
                 } else if (value instanceof Collection<?> collection) {
-                    TopologyCopy.<Collection<Object>>read(target, field.getName()).addAll(collection);
+                    PrivateFields.<Collection<Object>>read(target, field.getName()).addAll(collection);
                 } else if (value instanceof QuickUnion<?>) {
                     copyCollections(value, read(target, field.getName()));
                 }
@@ -62,7 +64,7 @@ final class TopologyCopy {
             var old = entry.getValue();
             entry.setValue(switch (old.getClass().getSimpleName()) {
                 case "SourceNodeFactory" -> create(old.getClass(), target, entry.getKey(),
-                    TopologyCopy.<List<String>>read(old, "topics").toArray(String[]::new), read(old, "pattern"),
+                    PrivateFields.<List<String>>read(old, "topics").toArray(String[]::new), read(old, "pattern"),
                     read(old, "timestampExtractor"), read(old, "keyDeserializer"), read(old, "valDeserializer"));
                 case "SinkNodeFactory" -> create(old.getClass(), target, entry.getKey(),
                     read(old, "predecessors"), read(old, "topicExtractor"),
@@ -75,26 +77,13 @@ final class TopologyCopy {
     /** The original may have run without {@code streams}. A store that is restored from an input topic keeps that topic. */
     private static void forgetChangelogs(InternalTopologyBuilder target) throws ReflectiveOperationException {
         var inputs = target.nodeToSourceTopics().values().stream().flatMap(List::stream).toList();
-        TopologyCopy.<Map<String, String>>read(target, "storeToChangelogTopic").values().retainAll(inputs);
-        TopologyCopy.<Map<String, String>>read(target, "changelogTopicToStore").keySet().retainAll(inputs);
+        PrivateFields.<Map<String, String>>read(target, "storeToChangelogTopic").values().retainAll(inputs);
+        PrivateFields.<Map<String, String>>read(target, "changelogTopicToStore").keySet().retainAll(inputs);
     }
 
     private static Object create(Class<?> type, Object... arguments) throws ReflectiveOperationException {
         var constructor = type.getDeclaredConstructors()[0];
         constructor.setAccessible(true);
         return constructor.newInstance(arguments);
-    }
-
-    @SuppressWarnings("unchecked")                              // the caller knows the field's type
-    private static <T> T read(Object owner, String name) throws ReflectiveOperationException {
-        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
-            for (var field : type.getDeclaredFields()) {
-                if (field.getName().equals(name)) {
-                    field.setAccessible(true);
-                    return (T) field.get(owner);
-                }
-            }
-        }
-        throw new NoSuchFieldException(name);
     }
 }
