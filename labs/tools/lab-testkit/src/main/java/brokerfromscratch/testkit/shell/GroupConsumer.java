@@ -6,6 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -34,6 +36,8 @@ public final class GroupConsumer {
     /** A monitor is not fair, so without a pause between the polls, a command might never get its turn. */
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT_AWAITED = Duration.ofMinutes(1);
+    /** The owner of Kafka's lock on a consumer while that lock is free. */
+    private static final long NO_THREAD = -1;
 
     private final String name;
     private final ConsumerConfig config;
@@ -70,7 +74,7 @@ public final class GroupConsumer {
     public <T> T call(Function<KafkaConsumer<String, String>, T> question) {
         Command.run(this::requireAlive);                            // also clears what an earlier Ctrl-C has left
         try {
-            return Command.inThisThread(() -> inTurn(() -> question.apply(consumer)));      // so Ctrl-C can end an endless loop
+            return Command.inThisThread(() -> lendTo(question));    // so Ctrl-C can end an endless loop
         } catch (RuntimeException e) {
             throw Slips.shorten(e);
         }
@@ -271,6 +275,31 @@ public final class GroupConsumer {
     private <T> T inTurn(Supplier<T> work) {
         synchronized (turn) {
             return work.get();
+        }
+    }
+
+    private <T> T lendTo(Function<KafkaConsumer<String, String>, T> question) {
+        if (Thread.holdsLock(turn)) {
+            return question.apply(consumer);                        // in a callback, Kafka's lock is rightly held
+        }
+        synchronized (turn) {
+            try {
+                return question.apply(consumer);
+            } catch (Error e) {
+                unlockConsumer();
+                throw e;
+            }
+        }
+    }
+
+    /** Ctrl-C is an error that can strike while Kafka takes or releases its own lock, which would shut out all other threads. */
+    private void unlockConsumer() {
+        try {
+            Object delegate = PrivateFields.read(consumer, "delegate");
+            PrivateFields.<AtomicInteger>read(delegate, hasNewProtocol() ? "refCount" : "refcount").set(0);
+            PrivateFields.<AtomicLong>read(delegate, "currentThread").set(NO_THREAD);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of Kafka locks a consumer differently", e);
         }
     }
 

@@ -47,7 +47,8 @@ class SessionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"produce(\"t\", \"loop\")", "anna.call(c -> c.assignment())", "anna.run(c -> { while (true) {} })"})
+    @ValueSource(strings = {"produce(\"t\", \"loop\")", "anna.call(c -> c.assignment())", "anna.run(c -> { while (true) {} })",
+        "anna.run(c -> { while (true) c.assignment(); })"})
     @DisplayName("a member reads on after Ctrl-C in a loop")
     void interrupted(String command) {
         type("cluster(1, \"group.initial.rebalance.delay.ms=0\", \"offsets.topic.num.partitions=1\")");
