@@ -280,7 +280,7 @@ public final class GroupConsumer {
 
     private <T> T lendTo(Function<KafkaConsumer<String, String>, T> question) {
         if (Thread.holdsLock(turn)) {
-            return question.apply(consumer);                        // in a callback, Kafka's lock is rightly held
+            return question.apply(consumer);        // a nested call may come from a callback, where Kafka's lock must stay held
         }
         synchronized (turn) {
             try {
@@ -292,12 +292,18 @@ public final class GroupConsumer {
         }
     }
 
-    /** Ctrl-C is an error that can strike while Kafka takes or releases its own lock, which would shut out all other threads. */
+    /**
+     * Frees Kafka's lock on the consumer if this thread still holds it. JShell's Ctrl-C is an {@code Error} that can arrive while
+     * Kafka takes or releases that lock.
+     */
     private void unlockConsumer() {
         try {
             Object delegate = PrivateFields.read(consumer, "delegate");
-            PrivateFields.<AtomicInteger>read(delegate, hasNewProtocol() ? "refCount" : "refcount").set(0);
-            PrivateFields.<AtomicLong>read(delegate, "currentThread").set(NO_THREAD);
+            AtomicLong owner = PrivateFields.read(delegate, "currentThread");
+            if (owner.get() == Thread.currentThread().getId()) {
+                PrivateFields.<AtomicInteger>read(delegate, hasNewProtocol() ? "refCount" : "refcount").set(0);
+                owner.set(NO_THREAD);
+            }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this release of Kafka locks a consumer differently", e);
         }
