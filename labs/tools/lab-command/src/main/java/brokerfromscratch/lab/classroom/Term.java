@@ -72,7 +72,7 @@ final class Term {
         return people.of(grade.origin()).people();
     }
 
-    /** A later lab's file counts if it has work for this lab, too. Otherwise it was rejected, like one for another edition. */
+    /** Returns false for an earlier lab's file and for a rejected one, such as a later lab's file without work for this lab. */
     private static boolean isRightFile(Grade grade) {
         return grade.madeFor().isEmpty() && (grade.hasResults() || grade.state() != Grade.State.NOT_GRADED);
     }
