@@ -22,7 +22,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>24-SNAPSHOT</version>
+      <version>25-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>
