@@ -164,7 +164,7 @@ public final class Broker {
     }
 
     private void listenForClients() throws IOException {
-        var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted()).table();
+        var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted()).table(barrier);
         logs.addRequests(requests);
         context.security().addRequests(requests, metadata);
         AdminBarrierHandler.wrapAll(requests, barrier);

@@ -14,12 +14,15 @@ import minibroker.idempotence.InitProducerIdHandler;
 import minibroker.idempotence.ProducerIds;
 import minibroker.log.LogDirectory;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.LeadershipProof;
 import minibroker.metadata.PartitionListener;
+import minibroker.metadata.ReadBarrier;
 import minibroker.metrics.Metrics;
 import minibroker.offset.CoordinatorLog;
 import minibroker.offset.OffsetCoordinator;
 import minibroker.offset.OffsetSettings;
 import minibroker.offset.OffsetsHandler;
+import minibroker.offset.ProvenCoordinatorHandler;
 import minibroker.produce.DeleteRecordsHandler;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
@@ -34,6 +37,7 @@ import minibroker.replication.AcksAll;
 import minibroker.replication.AvailableOffsetsHandler;
 import minibroker.replication.CompactedReplicas;
 import minibroker.replication.DeletedEverywhere;
+import minibroker.replication.ProvenLeaderHandler;
 import minibroker.replication.ReplicationLeader;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
@@ -66,7 +70,6 @@ import minibroker.transaction.Leaders;
 import minibroker.transaction.MarkerSender;
 import minibroker.transaction.MarkerWriter;
 import minibroker.transaction.PendingOffsets;
-import minibroker.transaction.StableOffsetsHandler;
 import minibroker.transaction.TransactionAdminHandler;
 import minibroker.transaction.TransactionCoordinator;
 import minibroker.transaction.TransactionHandler;
@@ -80,6 +83,7 @@ import minibroker.wire.MisroutedConnections;
 import minibroker.wire.RequestTable;
 import org.apache.kafka.common.feature.Features;
 import org.apache.kafka.common.feature.SupportedVersionRange;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
@@ -126,7 +130,7 @@ final class ClientRequests {
     }
 
     /** Returns all handlers. Call this once, because some of them are told from now on when partitions change. */
-    RequestTable table() {
+    RequestTable table(ReadBarrier barrier) {
         var placer = new RackAwarePlacer(new StripedReplicaPlacer(env.random()), metadata::image);
         var creation = new TopicCreation(config.configuration(), env.random(), placer,
                 partitions.logs().directories().stream().anyMatch(LogDirectory::ignoresCase));
@@ -145,6 +149,8 @@ final class ClientRequests {
         var groups = putGroups(leader, autoCreation);
         putTransactions(leader, transactional, groups);
         putShareGroups(groups);
+        ProvenLeaderHandler.wrapAll(table, notified(new LeadershipProof(barrier, topic -> true)));
+        ProvenCoordinatorHandler.wrapAll(table, notified(new LeadershipProof(barrier, Topic::isInternal)), groups.offsets());
         return table;
     }
 
@@ -206,7 +212,7 @@ final class ClientRequests {
 
     /** The parts of the group coordinator that transactions and share groups use; {@code state} replays the log. */
     private record Groups(CoordinatorLog log, CoordinatorLog.State state, GroupCoordinator coordinator, PendingOffsets pending,
-            OffsetsHandler commits) {}
+            OffsetCoordinator offsets, OffsetsHandler commits) {}
 
     private Groups putGroups(LeaderAppend leader, AutoTopicCreation creation) {
         var nodes = config.mostBrokers();
@@ -239,14 +245,14 @@ final class ClientRequests {
                 .put(ApiKeys.DESCRIBE_GROUPS, admin::describe)
                 .put(ApiKeys.DELETE_GROUPS, admin::delete)
                 .put(ApiKeys.OFFSET_COMMIT, commits::commit)
-                .put(ApiKeys.OFFSET_FETCH, new StableOffsetsHandler(metadata::image, groups, offsets, commits::fetch))
+                .put(ApiKeys.OFFSET_FETCH, commits::fetch)
                 .put(ApiKeys.OFFSET_DELETE, commits::delete);
         security.queued().add(groups.pacer()::run, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP, ApiKeys.HEARTBEAT,
                 ApiKeys.LEAVE_GROUP, ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT, ApiKeys.LIST_GROUPS,
                 ApiKeys.DESCRIBE_GROUPS, ApiKeys.CONSUMER_GROUP_DESCRIBE, ApiKeys.SHARE_GROUP_DESCRIBE);
         security.queued().add(offsets::pace, ApiKeys.OFFSET_COMMIT, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.OFFSET_FETCH,
                 ApiKeys.OFFSET_DELETE);
-        return new Groups(log, modern, groups, pending, commits);
+        return new Groups(log, modern, groups, pending, offsets, commits);
     }
 
     // ---- producer ids and transactions ----

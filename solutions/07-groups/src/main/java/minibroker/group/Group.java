@@ -50,6 +50,11 @@ public interface Group {
     /** Returns true if its offsets must not expire, because it has members that the {@link GroupStore} does not know. */
     boolean holdsOffsets();
 
+    /** Returns when a member last came or went, by the wall clock, or -1 if the {@link GroupStore} knows that itself. */
+    default long lastChangeMs() {
+        return -1;
+    }
+
     /** Deletes a group that has no members, with its offsets. Calls {@code then} once. */
     void delete(Consumer<Errors> then);
 }

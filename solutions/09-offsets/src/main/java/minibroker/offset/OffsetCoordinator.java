@@ -24,6 +24,7 @@ import minibroker.offset.CoordinatorRecord.GroupState;
 import minibroker.offset.CoordinatorRecord.OffsetCommit;
 import minibroker.record.BatchBuilder;
 import minibroker.record.Record;
+import minibroker.record.RecordHeader;
 import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Pacer;
@@ -169,17 +170,25 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     }
 
     /** Deletes an offset that cannot exist. That changes nothing, but only the current coordinator gets it committed. */
-    public void confirmCoordinator(String groupId, Consumer<Errors> then) {
+    void confirmCoordinator(String groupId, Consumer<Errors> then) {
         append(groupId, List.of(new OffsetCommit(groupId, new TopicPartition("", 0), null)), then);
     }
 
+    /** Returns the number of the partition that stores the group. */
+    int partitionOf(String groupId) {
+        return log.partitionOf(groupId);
+    }
+
     private void expire(String groupId, long retentionMs) {
-        if (!unstable(groupId).isEmpty() || groups.group(groupId).filter(Group::holdsOffsets).isPresent()) {
+        var group = groups.group(groupId);
+        if (!unstable(groupId).isEmpty() || group.filter(Group::holdsOffsets).isPresent()) {
             return;                                               // a transaction uses it, or members that are stored elsewhere
         }
         var nowMs = clock.wallMs();
         var offsets = offsets(groupId);
-        deleteInBatches(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
+        var isAbandoned = group.map(Group::lastChangeMs).orElse(-1L) <= nowMs - retentionMs;
+        Predicate<TopicPartition> isOld = partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs);
+        deleteInBatches(groupId, partition -> isAbandoned && isOld.test(partition), error -> {
             if (error == Errors.NONE && partitionsOf(groupId).findAny().isEmpty()) {
                 groups.delete(groupId, ignored -> {});            // does nothing if the group has members
             }
@@ -242,9 +251,9 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     }
 
     /** Notes to which topic a replayed offset belongs, even if its transaction is still open. */
-    public void noteTopic(OffsetCommit commit) {
-        if (commit.value() != null) {
-            topics.add(commit.groupId(), commit.partition().topic());
+    public void noteTopic(CoordinatorRecord parsed, Record record) {
+        if (parsed instanceof OffsetCommit commit && commit.value() != null) {
+            topics.add(commit.groupId(), commit.partition().topic(), record.headers());
         }
     }
 
@@ -303,14 +312,21 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         var batch = BatchBuilder.startingAt(0);
         var nowMs = clock.wallMs();
         records.forEach(record ->
-                batch.append(nowMs, CoordinatorRecordCodec.key(record), CoordinatorRecordCodec.value(record)));
+                batch.append(nowMs, CoordinatorRecordCodec.key(record), CoordinatorRecordCodec.value(record), headers(record)));
         return batch;
+    }
+
+    private List<RecordHeader> headers(CoordinatorRecord record) {
+        return record instanceof OffsetCommit commit && commit.value() != null
+                ? topics.headers(commit.partition().topic()) : List.of();
     }
 
     @Override
     public void replay(Record record) {
-        parse(record).ifPresentOrElse(this::replay,
-                () -> LOG.warn("{}: a record of an unknown kind is ignored", log.placeOf(record)));
+        parse(record).ifPresentOrElse(parsed -> {
+            noteTopic(parsed, record);
+            replay(parsed);
+        }, () -> LOG.warn("{}: a record of an unknown kind is ignored", log.placeOf(record)));
     }
 
     /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
@@ -348,7 +364,6 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         if (record instanceof OffsetCommit commit) {
             unreplicated.add(groupId, commit.partition(), offsets(groupId).get(commit.partition()));
             committed.replay(commit);
-            noteTopic(commit);
         } else {
             stored.replay((GroupState) record);
         }

@@ -1,24 +1,30 @@
 package minibroker.offset;
 
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
+import minibroker.record.RecordHeader;
 import org.apache.kafka.common.Uuid;
 
 /**
  * Remembers the ids of the topics in which each group has offsets, to find the offsets of deleted topics. They would mean nothing
  * in a new topic with the same name.
  *
- * <p>Kafka stores the id with each offset. Our records have only the name, so a new coordinator takes the ids from
- * {@link CoordinatorLog#imageOfRecords}. It cannot notice that a topic was both deleted and created again before that image.
+ * <p>The record of an offset has its topic's id in the header {@code id}, as 16 bytes. Kafka has it in a later version of the
+ * value. A record without the header belongs to the topic that has its name in {@link CoordinatorLog#imageOfRecords}.
  */
 final class OffsetTopics {
+
+    private static final String HEADER = "id";
+    private static final int ID_BYTES = 2 * Long.BYTES;
     private final CoordinatorLog log;
     private final Map<String, Map<String, Uuid>> idsByGroup = new LinkedHashMap<>();      // by name; ZERO_UUID if it was gone
 
@@ -26,10 +32,17 @@ final class OffsetTopics {
         this.log = log;
     }
 
-    /** Notes the topic of an offset that is being replayed. A known id stays until {@link #forget} is called. */
-    void add(String groupId, String topic) {
+    /** Returns the headers for a new offset in this topic. */
+    List<RecordHeader> headers(String topic) {
+        var id = idIn(log.image(), topic);
+        return List.of(new RecordHeader(HEADER,
+                ByteBuffer.allocate(ID_BYTES).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).flip()));
+    }
+
+    /** Notes the topic of an offset that is being replayed. Any offsets in an earlier topic with this name are deleted by then. */
+    void add(String groupId, String topic, List<RecordHeader> headers) {
         idsByGroup.computeIfAbsent(groupId, id -> new TreeMap<>())
-                .computeIfAbsent(topic, name -> idIn(log.imageOfRecords(groupId), name));
+                .put(topic, idIn(headers).orElseGet(() -> idIn(log.imageOfRecords(groupId), topic)));
     }
 
     /** Returns true if the group's offsets with this topic name belong to a topic that was deleted. */
@@ -58,6 +71,12 @@ final class OffsetTopics {
 
     void drop(Predicate<String> groupIds) {
         idsByGroup.keySet().removeIf(groupIds);
+    }
+
+    private static Optional<Uuid> idIn(List<RecordHeader> headers) {
+        return headers.stream().filter(header -> header.key().equals(HEADER)).map(RecordHeader::value)
+                .filter(bytes -> bytes != null && bytes.remaining() == ID_BYTES).findFirst()
+                .map(ByteBuffer::slice).map(bytes -> new Uuid(bytes.getLong(), bytes.getLong()));
     }
 
     private static Uuid idIn(MetadataImage image, String topic) {

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import minibroker.group.Group;
 import minibroker.group.GroupCoordinator;
 import minibroker.metadata.MetadataImage;
@@ -24,6 +25,9 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponsePartition;
+import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponsePartitionCollection;
+import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResponseTopic;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
@@ -237,7 +241,7 @@ public final class OffsetsHandler {
             return;
         }
         var subscribed = group.orElseThrow().subscribedTopics();
-        var answer = new OffsetDeleteResponse.Builder();
+        var errors = new LinkedHashMap<TopicPartition, Errors>();
         var accepted = new LinkedHashSet<TopicPartition>();
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
@@ -245,18 +249,32 @@ public final class OffsetsHandler {
                 if (refusal == Errors.NONE) {
                     accepted.add(new TopicPartition(topic.name(), partition.partitionIndex()));
                 } else {
-                    answer.addPartition(topic.name(), partition.partitionIndex(), refusal);
+                    errors.put(new TopicPartition(topic.name(), partition.partitionIndex()), refusal);
                 }
             }
         }
         if (accepted.isEmpty()) {
-            reply.reply(answer.build());
+            reply.reply(deleteResponse(errors));
             return;
         }
         offsets.deleteOffsets(request.groupId(), accepted::contains, reply.guarded(outcome -> {
-            accepted.forEach(partition -> answer.addPartition(partition.topic(), partition.partition(), outcome));
-            reply.reply(answer.build());
+            accepted.forEach(partition -> errors.put(partition, outcome));
+            reply.reply(deleteResponse(errors));
         }));
+    }
+
+    /** Kafka's collections of partitions need quadratic time to grow, so each begins with its final size. */
+    private static OffsetDeleteResponse deleteResponse(Map<TopicPartition, Errors> errors) {
+        var data = new OffsetDeleteResponseData();
+        var byTopic = errors.keySet().stream()
+                .collect(Collectors.groupingBy(TopicPartition::topic, LinkedHashMap::new, Collectors.toList()));
+        byTopic.forEach((topic, partitions) -> {
+            var answers = new OffsetDeleteResponsePartitionCollection(partitions.size());
+            partitions.forEach(each -> answers.add(
+                    new OffsetDeleteResponsePartition().setPartitionIndex(each.partition()).setErrorCode(errors.get(each).code())));
+            data.topics().add(new OffsetDeleteResponseTopic().setName(topic).setPartitions(answers));
+        });
+        return new OffsetDeleteResponse(data);
     }
 
     private Errors deleteError(ApiContext context, Predicate<String> subscribed, String topic, int partition) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
 import minibroker.record.Record;
+import minibroker.record.RecordHeader;
 import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
 import minibroker.runtime.StateChange;
@@ -375,10 +377,30 @@ class OffsetCoordinatorTest {
     }
 
     @Test
-    @DisplayName("keeps an offset in the new topic if it learns of the old one's deletion just before it takes over")
-    void deletedBeforeItLeads() {
+    @DisplayName("removes those of a topic that was deleted and created again before it took over")
+    void recreatedBeforeItLeads() {
         leadAndLoad();
-        commit(42);                                                    // as if its predecessor had written it for the new topic
+        commit(42);
+        log.following(HOME, 2, 1);
+
+        delete(READINGS.topic());
+        create(READINGS.topic());
+        leadAndLoad();
+
+        assertThat(offsets.offsets(GROUP)).isEmpty();
+    }
+
+    @ParameterizedTest(name = "header: {0}")
+    @ValueSource(strings = {"", "0000000000000008 0000000000000001"})
+    @DisplayName("keeps a stored offset in the new topic, and one without a topic's id")
+    void deletedBeforeItLeads(String id) {
+        leadAndLoad();
+        var record = new OffsetCommit(GROUP, READINGS, committed(42));
+        var headers = id.isEmpty() ? List.<RecordHeader>of()
+                : List.of(new RecordHeader("id", ByteBuffer.wrap(HexFormat.of().parseHex(id.replace(" ", "")))));
+        var batch = BatchBuilder.startingAt(0);
+        batch.append(0, CoordinatorRecordCodec.key(record), CoordinatorRecordCodec.value(record), headers);
+        onLoop(() -> log.append(GROUP, batch, error -> {}));
         log.following(HOME, 2, 1);
 
         delete(READINGS.topic());

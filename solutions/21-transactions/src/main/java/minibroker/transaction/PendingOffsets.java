@@ -66,7 +66,7 @@ public final class PendingOffsets implements CoordinatorLog.State {
             var isCommit = TransactionMarker.of(record).isCommit();
             take(batch.producerId(), keys).forEach(key -> end(key, batch.producerId(), isCommit));
         } else if (offsets.parse(record).orElse(null) instanceof OffsetCommit commit) {
-            offsets.noteTopic(commit);
+            offsets.noteTopic(commit, record);
             byGroup.computeIfAbsent(commit.groupId(), id -> new LinkedHashMap<>())
                     .computeIfAbsent(commit.partition(), partition -> new PendingCommits()).add(batch.producerId(), commit);
             byProducer.computeIfAbsent(batch.producerId(), id -> new LinkedHashSet<>())

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import minibroker.group.CoordinatorTopic;
 import minibroker.metadata.MetadataImage;
 import minibroker.offset.OffsetSettings;
@@ -19,7 +20,10 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnPartitionResult;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnPartitionResultCollection;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnResult;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResult;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -105,17 +109,29 @@ public final class TransactionHandler {
             Consumer<AddPartitionsToTxnResult> then) {
         var producer = new TransactionalProducer(asked.transactionalId(), asked.producerId(), asked.producerEpoch());
         var partitions = AddPartitionsToTxnRequest.getPartitions(asked.topics());
-        Consumer<Function<TopicPartition, Errors>> answer = errorOf -> {
-            var errors = new LinkedHashMap<TopicPartition, Errors>();
-            partitions.forEach(each -> errors.put(each, inVersion(context, FIRST_VERSION_WITH_FENCED, errorOf.apply(each))));
-            then.accept(AddPartitionsToTxnResponse.resultForTransaction(asked.transactionalId(), errors));
-        };
+        Consumer<Function<TopicPartition, Errors>> answer = errorOf -> then.accept(
+                result(asked, partitions, each -> inVersion(context, FIRST_VERSION_WITH_FENCED, errorOf.apply(each))));
         if (partitions.isEmpty() || partitions.stream().anyMatch(each -> refusal(context, producer, each).isPresent())) {
             answer.accept(each -> refusal(context, producer, each).orElse(Errors.OPERATION_NOT_ATTEMPTED));
         } else {
             var addition = isFromProducer(context) ? Addition.BY_PRODUCER : Addition.ofLeader(asked.verifyOnly());
             coordinator.add(producer, partitions, addition, reply, answer);
         }
+    }
+
+    /** Kafka's collections of partitions need quadratic time to grow, so each begins with its final size. */
+    private static AddPartitionsToTxnResult result(AddPartitionsToTxnTransaction asked, List<TopicPartition> partitions,
+            Function<TopicPartition, Errors> errorOf) {
+        var result = new AddPartitionsToTxnResult().setTransactionalId(asked.transactionalId());
+        var byTopic = partitions.stream().distinct()
+                .collect(Collectors.groupingBy(TopicPartition::topic, LinkedHashMap::new, Collectors.toList()));
+        byTopic.forEach((topic, ofTopic) -> {
+            var answers = new AddPartitionsToTxnPartitionResultCollection(ofTopic.size());
+            ofTopic.forEach(each -> answers.add(new AddPartitionsToTxnPartitionResult().setPartitionIndex(each.partition())
+                    .setPartitionErrorCode(errorOf.apply(each).code())));
+            result.topicResults().add(new AddPartitionsToTxnTopicResult().setName(topic).setResultsByPartition(answers));
+        });
+        return result;
     }
 
     private Optional<Errors> refusal(ApiContext context, TransactionalProducer producer, TopicPartition partition) {

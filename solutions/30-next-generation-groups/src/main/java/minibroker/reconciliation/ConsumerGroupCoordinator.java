@@ -157,9 +157,10 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
         append(groupId, below.offsets().tombstones(groupId), tombstones, then);
     }
 
-    /** Turns a group without members into an empty classic group. */
+    /** Turns a group without members into an empty classic group. That is stored with the time, so that its offsets stay. */
     void makeClassic(String groupId, Consumer<Errors> then) {
-        append(groupId, new GroupChange(find(groupId).orElseThrow(), image()).delete().records(), then);
+        append(groupId, List.of(new GroupState(groupId, GroupMetadata.NEW, clock.wallMs())),
+                new GroupChange(find(groupId).orElseThrow(), image()).delete().records(), then);
         if (!groups.containsKey(groupId)) {
             below.classic().findOrCreate(groupId);
         }
@@ -197,7 +198,7 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
     @Override
     public void replay(Record record) {
         parse(record).ifPresent(stored -> {
-            change(stored.groupId(), group -> group.replay(stored.record()));
+            change(stored.groupId(), group -> group.replay(stored.record(), record.timestampMs()));
             var isNew = availability(stored.groupId()) == Errors.NONE;
             if (isNew && stored.record() instanceof TargetEpoch epoch && epoch.value() != null) {
                 rebalances++;

@@ -2,8 +2,10 @@ package minibroker.reconciliation;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -14,6 +16,7 @@ import minibroker.group.GroupMember;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.GroupRecord.AssignmentOf;
+import minibroker.reconciliation.GroupRecord.GroupEpoch;
 import minibroker.reconciliation.GroupRecord.MemberOf;
 import minibroker.reconciliation.GroupRecord.TopicsOf;
 import minibroker.runtime.Clock;
@@ -30,7 +33,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Invariant:</b> a member is only told an assignment that is committed. Otherwise the next coordinator might not know that
  * it owns a partition, and give that to another member. And it gets a partition only after a write, because that shows that
- * this broker is still the coordinator. Loop thread only.
+ * this broker is still the coordinator.
+ *
+ * <p>Each response repeats the assignment until the member has reported it. Kafka repeats it only for a retry, but a replaced
+ * coordinator may have answered that. Loop thread only.
  */
 final class CoordinatedConsumerGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatedConsumerGroup.class);
@@ -51,9 +57,11 @@ final class CoordinatedConsumerGroup implements Group {
     private final Deadlines sessions;
     private final Deadlines steps;                                  // to give up partitions, or for a classic one to join or sync
     private final Set<String> committed = new TreeSet<>();          // members whose records are known to be committed
+    private final Map<String, Set<Partition>> behind = new TreeMap<>();     // the last reports that differ from the assignments
     private final Set<String> checkedRegexes = new TreeSet<>();     // compared with checkedImage; "" for members without one
     private MetadataImage checkedImage;
     private ConsumerGroup group = ConsumerGroup.NONE;
+    private long epochBeganMs;
 
     CoordinatedConsumerGroup(String groupId, ConsumerGroupCoordinator coordinator, EventLoop loop, Clock clock,
             Settings settings) {
@@ -73,9 +81,12 @@ final class CoordinatedConsumerGroup implements Group {
     }
 
     /** Applies a record of the log. This is the only way in which the group changes. */
-    void replay(GroupRecord record) {
+    void replay(GroupRecord record, long timestampMs) {
         var before = group;
         group = group.with(record);
+        if (record instanceof GroupEpoch) {
+            epochBeganMs = timestampMs;
+        }
         if (record instanceof MemberOf member) {
             committed.remove(member.memberId());
         }
@@ -84,6 +95,7 @@ final class CoordinatedConsumerGroup implements Group {
             steps.cancel(changed.memberId());
         } else if (record instanceof MemberOf member && member.value() == null) {
             sessions.cancel(member.memberId());
+            behind.remove(member.memberId());
         } else if (record instanceof MemberOf member && !member.value().isClassic()
                 && before.hasClassicMember(member.memberId())) {
             steps.cancel(member.memberId());
@@ -117,10 +129,11 @@ final class CoordinatedConsumerGroup implements Group {
         var memberId = heartbeat.memberId();
         var before = group.current(memberId).assignment().assigned();
         var after = decide(change, heartbeat, topicsMayHaveChanged(heartbeat), matching).current(memberId);
-        if (heartbeat.isFull()) {
-            writeUnlessOwned(memberId, after, heartbeat.reported().orElseThrow());
-        }
-        tell(memberId, change, heartbeat.isFull() || !after.assignment().assigned().equals(before), then);
+        var owned = heartbeat.reported().orElse(behind.getOrDefault(memberId, before));
+        var isBehind = !owned.equals(after.assignment().assigned());
+        writeUnlessOwned(memberId, after, owned);
+        tell(memberId, change, heartbeat.isFull() || isBehind || !after.assignment().assigned().equals(before), then);
+        behind.compute(memberId, (id, earlier) -> isBehind && group.members().containsKey(id) ? owned : null);
         // If the log has rejected the change, the group has not followed the topics, so the next heartbeat must check them again.
         var wasAppended = group.members().containsKey(memberId) && group.epoch() == change.result().epoch();
         if (wasAppended) {
@@ -377,6 +390,12 @@ final class CoordinatedConsumerGroup implements Group {
     @Override
     public boolean holdsOffsets() {
         return hasMembers();
+    }
+
+    /** The last member's leaving begins an epoch, and compaction keeps that record. */
+    @Override
+    public long lastChangeMs() {
+        return epochBeganMs;
     }
 
     @Override

@@ -74,6 +74,7 @@ class ConsumerGroupCoordinatorTest {
     private static final int SESSION_MS = 45_000;
     private static final int CLASSIC_SESSION_MS = 10_000;
     private static final int REBALANCE_TIMEOUT_MS = 60_000;
+    private static final int RETENTION_MS = 60_000;
     private static final TopicIdPartition HOME = new TopicIdPartition(new Uuid(7, 7), 0, OffsetSettings.TOPIC);
     private static final Uuid READINGS = new Uuid(8, 8);
     private static final List<Integer> US = List.of(1);
@@ -132,7 +133,20 @@ class ConsumerGroupCoordinatorTest {
         var epoch = ask(join("a")).memberEpoch();
         admitted = Errors.NOT_ENOUGH_REPLICAS;
 
+        assertThat(error(heartbeat("a", epoch).setTopicPartitions(owning(0, 1)))).isEqualTo(Errors.NONE);
         assertThat(error(heartbeat("a", epoch))).isEqualTo(Errors.NONE);
+    }
+
+    /** The response with the assignment may be lost, and a replaced coordinator may answer the member's retry. */
+    @Test
+    @DisplayName("repeats an assignment until the member reports it")
+    void repeatsAnAssignment() {
+        var epoch = ask(join("a")).memberEpoch();
+
+        assertThat(ask(heartbeat("a", epoch)).assignment().topicPartitions()).singleElement()
+                .satisfies(topic -> assertThat(topic.partitions()).containsExactly(0, 1));
+        ask(heartbeat("a", epoch).setTopicPartitions(owning(0, 1)));
+        assertThat(ask(heartbeat("a", epoch)).assignment()).isNull();
     }
 
     @Test
@@ -256,23 +270,35 @@ class ConsumerGroupCoordinatorTest {
     }
 
     @Test
-    @DisplayName("keeps old offsets while the group has members, and then deletes them with the group")
+    @DisplayName("keeps old offsets for their retention after the last member has left, and then deletes them with the group")
     void expires() {
         var epoch = ask(join("a")).memberEpoch();
-        var offset = new OffsetAndMetadata(5, -1, "", node.env().clock().wallMs());
-        node.loop().submit(() -> offsets.commit(GROUP, Map.of(new TopicPartition("readings", 0), offset), error -> {}));
-        for (int i = 0; i < 4; i++) {
-            simulation.runFor(SESSION_MS / 2);
-            ask(heartbeat("a", epoch));
-        }
+        commitAndStay(epoch);
         assertThat(offsets.offsets(GROUP)).hasSize(1);
 
         ask(heartbeat("a", Heartbeat.LEAVE));
-        simulation.runFor(2_000);
+        simulation.runFor(RETENTION_MS / 2);
+        reload();
+        simulation.runFor(RETENTION_MS / 2 - 2_000);
+        assertThat(offsets.offsets(GROUP)).hasSize(1);
+
+        simulation.runFor(4_000);
         reload();
 
         assertThat(offsets.offsets(GROUP)).isEmpty();
         assertThat(classic.groupIds()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("keeps them if a classic member then takes the group over")
+    void keepsOffsetsForAClassicMember() {
+        commitAndStay(ask(join("a")).memberEpoch());
+        ask(heartbeat("a", Heartbeat.LEAVE));
+
+        node.loop().submit(() -> groups.makeClassic(GROUP, error -> {}));
+        simulation.runFor(RETENTION_MS / 2);
+
+        assertThat(offsets.offsets(GROUP)).hasSize(1);
     }
 
     @Test
@@ -371,6 +397,16 @@ class ConsumerGroupCoordinatorTest {
     }
 
     // ---- scenario ----
+
+    /** Commits an offset, and lets the member "a" stay until that is older than the retention. */
+    private void commitAndStay(int epoch) {
+        var offset = new OffsetAndMetadata(5, -1, "", node.env().clock().wallMs());
+        node.loop().submit(() -> offsets.commit(GROUP, Map.of(new TopicPartition("readings", 0), offset), error -> {}));
+        for (int i = 0; i < 4; i++) {
+            simulation.runFor(SESSION_MS / 2);
+            ask(heartbeat("a", epoch));
+        }
+    }
 
     private void joinMany(int count) {
         startCoordinator(count);

@@ -88,7 +88,7 @@ public final class SimClient implements FrameHandler {
             if (good.isPresent()) {
                 then.accept(good.get());
             } else {
-                if (hasSeveralBrokers()) {
+                if (brokers.size() > 1) {
                     disconnect("another broker may be able to answer");
                 }
                 later(() -> askUntil(api, version, body, type, accepts, then));
@@ -99,10 +99,6 @@ public final class SimClient implements FrameHandler {
     /** Returns the broker to which the last request was sent. */
     public InetSocketAddress lastBroker() {
         return brokers.get((connections - 1) % brokers.size());
-    }
-
-    boolean hasSeveralBrokers() {
-        return brokers.size() > 1;
     }
 
     /** Runs {@code retry} after a random delay, so that not all clients send at the same time. */

@@ -35,7 +35,8 @@ import org.apache.kafka.common.requests.ProduceResponse;
  *
  * <p>Invariant: a batch always keeps its first sequence number, so the broker recognises it whatever happened to earlier
  * attempts. An error that a retry cannot solve stops the producer ({@link #fatalError}), because the broker should never
- * cause one. Kafka's counterpart is {@code TransactionManager} with {@code Sender}. Only the event-loop thread may call this
+ * cause one. It remembers no leader epochs, like a Java producer that has bootstrapped again, so it also believes a leader that
+ * was replaced. Kafka's counterpart is {@code TransactionManager} with {@code Sender}. Only the event-loop thread may call this
  * class.
  */
 public final class SimProducer {
@@ -43,12 +44,6 @@ public final class SimProducer {
     private static final short ACKS_ALL = -1;
     private static final short PRODUCE_VERSION = 12;             // the newest that contains topic names instead of ids
     private static final short INIT_PRODUCER_ID_VERSION = 4;
-
-    /**
-     * A broker that was cut off may still believe that it leads, and lacks the latest batches. Kafka's producer does not ask it,
-     * because it remembers the leader epoch; this one tries another broker.
-     */
-    private static final Errors OLD_LEADER = Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
 
     /** A record that the broker has acknowledged, and its offset. */
     public record Acknowledged(long offset, String value) {}
@@ -138,7 +133,7 @@ public final class SimProducer {
         var error = answer.map(PartitionProduceResponse::errorCode).map(Errors::forCode).orElse(Errors.NETWORK_EXCEPTION);
         if (error == Errors.NONE) {
             acknowledge(batch, answer.orElseThrow().baseOffset());
-        } else if (error.exception() instanceof RetriableException || client.hasSeveralBrokers() && error == OLD_LEADER) {
+        } else if (error.exception() instanceof RetriableException) {
             retryAll();
         } else {
             fatalError = error;

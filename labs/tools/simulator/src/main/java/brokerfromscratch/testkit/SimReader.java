@@ -21,7 +21,8 @@ import org.apache.kafka.common.requests.ListOffsetsResponse;
 
 /**
  * Reads one partition in virtual time, from its log start and without end. It checks the CRC of every batch, as a consumer
- * does. Only the event-loop thread may call this class.
+ * does. It remembers no leader epochs, like a Java consumer that has bootstrapped again. Only the event-loop thread may call this
+ * class.
  */
 public final class SimReader {
     private static final short FETCH_VERSION = 12;               // the newest that contains topic names instead of ids
@@ -34,6 +35,7 @@ public final class SimReader {
     private final TopicPartition partition;
     private final List<Read> records = new ArrayList<>();
     private long position;
+    private boolean wasOutOfRange;
 
     public SimReader(SimClient client, TopicPartition partition) {
         this.client = client;
@@ -50,6 +52,11 @@ public final class SimReader {
         return List.copyOf(records);
     }
 
+    /** Returns true if a broker has called its position out of range. A real consumer would have gone back or skipped then. */
+    public boolean wasOutOfRange() {
+        return wasOutOfRange;
+    }
+
     private ListOffsetsRequestData earliest() {
         var wanted = new ListOffsetsPartition().setPartitionIndex(partition.partition())
                 .setTimestamp(ListOffsetsRequest.EARLIEST_TIMESTAMP);
@@ -63,7 +70,7 @@ public final class SimReader {
 
     private void fetch() {
         client.askUntil(ApiKeys.FETCH, FETCH_VERSION, request(partition, position), FetchResponse.class::cast,
-                SimReader::isGood, this::read);
+                this::isGood, this::read);
     }
 
     /** Returns the Fetch request of a consumer, for versions that contain topic names. */
@@ -74,7 +81,8 @@ public final class SimReader {
                 .setTopics(List.of(new FetchTopic().setTopic(partition.topic()).setPartitions(List.of(from))));
     }
 
-    private static boolean isGood(FetchResponse answer) {
+    private boolean isGood(FetchResponse answer) {
+        wasOutOfRange |= answer.errorCounts().containsKey(Errors.OFFSET_OUT_OF_RANGE);
         return answer.error() == Errors.NONE && data(answer).errorCode() == Errors.NONE.code();
     }
 

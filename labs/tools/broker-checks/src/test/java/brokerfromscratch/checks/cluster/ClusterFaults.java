@@ -49,7 +49,7 @@ final class ClusterFaults {
             case 3, 4 -> crash(node, "loses power", () -> losePower(node));
             case 5 -> fail(node + " and " + other + " are separated", () -> network.cut(node.machine, other.machine));
             case 6 -> fail(node + " no longer reaches " + other, () -> network.cutOneWay(node.machine, other.machine));
-            case 7 -> fail(leader + " is isolated", () -> network.isolate(leader.machine));
+            case 7 -> cutOff(leader);
             case 8 -> fail(node + " does not hear " + other, () -> network.cutOneWay(other.machine, node.machine));
             case 9 -> slowDown(node, other);
             case 10 -> fillDisk(node);
@@ -134,6 +134,16 @@ final class ClusterFaults {
         say(what);
         fault.run();
         cluster.simulation.after(random.nextInt(LONGEST_FAULT_MS), this::healAll);
+    }
+
+    /** If clients still reach the leader, they come back to it after they have used its successor. */
+    private void cutOff(ClusterNode leader) {
+        if (random.nextBoolean()) {
+            fail(leader + " is isolated", () -> network.isolate(leader.machine));
+        } else {
+            fail("only clients reach " + leader, () -> cluster.cutFromPeers(leader));
+            cluster.simulation.after(random.nextInt(LONGEST_FAULT_MS), cluster::bootstrapAgain);
+        }
     }
 
     private void healAll() {

@@ -124,6 +124,7 @@ final class ClusterPromises {
         var expected = IntStream.range(0, cluster.sent.size()).mapToObj(i -> new SimReader.Read(i, cluster.sent.get(i))).toList();
         assertSame("read in the end", late.get(0).records(), expected);
         assertSame("read all the time", cluster.consumer().records(), expected);
+        assertThat(cluster.consumer().wasOutOfRange()).as("a broker has called its position out of range").isFalse();
     }
 
     private boolean hasReadAll(SimReader consumer) {

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import minibroker.metadata.Candidates;
 import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.TopicPartition;
@@ -26,7 +27,9 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCol
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfigCollection;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
 
 /**
@@ -46,6 +49,7 @@ final class SimulatedCluster {
     final SimNode clients;
     final List<String> sent = new ArrayList<>();
     private final SplittableRandom random;
+    private final List<SimClient> connections = new ArrayList<>();       // of the producer and the consumer
     private SimProducer producer;                              // null until the topic exists
     private SimReader consumer;
     private OffsetCommits commits;
@@ -77,10 +81,19 @@ final class SimulatedCluster {
         });
     }
 
+    /** Returns a cluster that is in sync, and whose producer has stopped. */
+    static SimulatedCluster idle(Run run) {
+        var cluster = new SimulatedCluster(run.simulation(), run.random());
+        cluster.endLoad();
+        cluster.simulation.runUntil(cluster::isInSync, 60_000);
+        return cluster;
+    }
+
     private void beginLoad() {
         create(PARTITION.topic(), () -> {
-            producer = new SimProducer(newClient(), clients.env(), PARTITION);
-            consumer = newConsumer();
+            connections.addAll(List.of(newClient(), newClient()));
+            producer = new SimProducer(connections.get(0), clients.env(), PARTITION);
+            consumer = new SimReader(connections.get(1), PARTITION);
             commits = new OffsetCommits(newClient());
             sendBatches();
         });
@@ -113,6 +126,31 @@ final class SimulatedCluster {
     /** Creates a consumer that begins with the first record. Call this in an event of the machine {@link #clients}. */
     SimReader newConsumer() {
         return new SimReader(newClient(), PARTITION);
+    }
+
+    /** Lets the producer and the consumer forget their leader, and believe the next broker that answers. */
+    void bootstrapAgain() {
+        clients.loop().submit(() -> connections.forEach(client -> client.disconnect("it bootstraps again")));
+    }
+
+    /** Cuts a broker off from the others, so that it doesn't learn if it's replaced. Clients still reach it. */
+    void cutFromPeers(ClusterNode alone) {
+        nodes.stream().filter(node -> node != alone).forEach(node -> simulation.network().cut(alone.machine, node.machine));
+    }
+
+    /** Cuts a broker off, and waits until the others have taken over its partitions. */
+    void replace(ClusterNode old) {
+        cutFromPeers(old);
+        simulation.runFor(10_000);
+    }
+
+    /** Returns a broker's response, or empty if the request has timed out. */
+    Optional<AbstractResponse> askOnce(ClusterNode broker, int version, ApiMessage request) {
+        var answers = new ArrayList<Optional<AbstractResponse>>();
+        clients.loop().submit(() -> new SimClient(clients.env(), clients.loop(), broker.address()).waitingAtMost(20_000)
+                .ask(ApiKeys.forId(request.apiKey()), (short) version, request, answers::add));
+        simulation.runUntil(() -> !answers.isEmpty(), 60_000);
+        return answers.get(0);
     }
 
     /** Lets time pass, and calls {@code check} again and again. */
@@ -163,6 +201,10 @@ final class SimulatedCluster {
     /** Returns the newest state of the partition that any running broker knows; empty until the topic exists. */
     Optional<PartitionRecord> partition() {
         return newest(PARTITION.topic(), 0);
+    }
+
+    ClusterNode leader() {
+        return nodes.get(partition().orElseThrow().leader() - 1);
     }
 
     /** Returns the candidates of the partition, as the first running broker knows them. */
