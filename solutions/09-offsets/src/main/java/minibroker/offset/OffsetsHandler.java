@@ -263,13 +263,13 @@ public final class OffsetsHandler {
         }));
     }
 
-    /** Kafka's collections of partitions need quadratic time to grow, so each begins with its final size. */
+    /** Kafka's collections of partitions need quadratic time to grow, so each begins with room to spare. */
     private static OffsetDeleteResponse deleteResponse(Map<TopicPartition, Errors> errors) {
         var data = new OffsetDeleteResponseData();
         var byTopic = errors.keySet().stream()
                 .collect(Collectors.groupingBy(TopicPartition::topic, LinkedHashMap::new, Collectors.toList()));
         byTopic.forEach((topic, partitions) -> {
-            var answers = new OffsetDeleteResponsePartitionCollection(partitions.size());
+            var answers = new OffsetDeleteResponsePartitionCollection(partitions.size() + 1);
             partitions.forEach(each -> answers.add(
                     new OffsetDeleteResponsePartition().setPartitionIndex(each.partition()).setErrorCode(errors.get(each).code())));
             data.topics().add(new OffsetDeleteResponseTopic().setName(topic).setPartitions(answers));

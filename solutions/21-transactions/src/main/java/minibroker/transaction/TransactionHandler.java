@@ -119,14 +119,14 @@ public final class TransactionHandler {
         }
     }
 
-    /** Kafka's collections of partitions need quadratic time to grow, so each begins with its final size. */
+    /** Kafka's collections of partitions need quadratic time to grow, so each begins with room to spare. */
     private static AddPartitionsToTxnResult result(AddPartitionsToTxnTransaction asked, List<TopicPartition> partitions,
             Function<TopicPartition, Errors> errorOf) {
         var result = new AddPartitionsToTxnResult().setTransactionalId(asked.transactionalId());
         var byTopic = partitions.stream().distinct()
                 .collect(Collectors.groupingBy(TopicPartition::topic, LinkedHashMap::new, Collectors.toList()));
         byTopic.forEach((topic, ofTopic) -> {
-            var answers = new AddPartitionsToTxnPartitionResultCollection(ofTopic.size());
+            var answers = new AddPartitionsToTxnPartitionResultCollection(ofTopic.size() + 1);
             ofTopic.forEach(each -> answers.add(new AddPartitionsToTxnPartitionResult().setPartitionIndex(each.partition())
                     .setPartitionErrorCode(errorOf.apply(each).code())));
             result.topicResults().add(new AddPartitionsToTxnTopicResult().setName(topic).setResultsByPartition(answers));

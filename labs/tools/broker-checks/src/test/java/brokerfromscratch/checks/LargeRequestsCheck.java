@@ -21,6 +21,9 @@ import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -101,10 +104,31 @@ class LargeRequestsCheck {
         assertThat(broker.words()).contains("accepts only deletions", "no room for a change of 3001 records");
     }
 
-    /** Returns the groups that have an offset. */
-    private static List<String> commitUntilRefused(RawConnection connection) throws IOException {
+    /** Work that grows with the square of this number would outlast the connection's timeout many times. */
+    @Test
+    @DisplayName("answers for each of 100,000 partitions in an OffsetDelete")
+    void deletesManyOffsets() throws Exception {
+        assertCreatesATopic();
+        var request = new OffsetDeleteRequestData().setGroupId("group-0");
+        request.topics().add(new OffsetDeleteRequestTopic().setName("readings").setPartitions(IntStream.range(0, 100_000)
+                .mapToObj(number -> new OffsetDeleteRequestPartition().setPartitionIndex(number)).toList()));
+
+        try (var connection = RawConnection.to(broker.port())) {
+            commitFirst(connection);
+
+            assertThat(connection.ask(ApiKeys.OFFSET_DELETE, (short) 0, request).errorCounts())
+                    .containsEntry(Errors.UNKNOWN_TOPIC_OR_PARTITION, 99_999);
+        }
+    }
+
+    private static void commitFirst(RawConnection connection) throws IOException {
         connection.ask(ApiKeys.FIND_COORDINATOR, (short) 3, new FindCoordinatorRequestData().setKey("group-0"));
         await().pollInSameThread().until(() -> commit(connection, "group-0") == Errors.NONE);
+    }
+
+    /** Returns the groups that have an offset. */
+    private static List<String> commitUntilRefused(RawConnection connection) throws IOException {
+        commitFirst(connection);
         var groupIds = new ArrayList<>(List.of("group-0"));
         while (commit(connection, "group-" + groupIds.size()) == Errors.NONE) {
             groupIds.add("group-" + groupIds.size());
