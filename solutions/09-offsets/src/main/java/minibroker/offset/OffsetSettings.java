@@ -34,9 +34,7 @@ public final class OffsetSettings {
 
     public static final Setting<Integer> OFFSETS_RETENTION_MINUTES = Setting.of(
             "offsets.retention.minutes", Type.INT, 7 * 24 * 60, Range.atLeast(1),
-            "How long offsets are kept after the last commit, or after a classic group has lost its last member if that was "
-                    + "later. With group.protocol=consumer, only the commit counts once the group is empty, so even a short "
-                    + "stop can lose the offsets of a quiet topic.");
+            "How long offsets are kept after the last commit, or after a group has lost its last member if that was later.");
 
     public static final Setting<Long> OFFSETS_RETENTION_CHECK_INTERVAL_MS = Setting.of(
             "offsets.retention.check.interval.ms", Type.LONG, 600_000L, Range.atLeast(1),

@@ -12,5 +12,6 @@
  * </pre>
  *
  * <p>{@link minibroker.offset.CoordinatorLog} does not know what it stores: other coordinators can use it, too.
+ * {@link minibroker.offset.ProvenCoordinatorHandler} keeps a coordinator that was replaced from misleading its clients.
  */
 package minibroker.offset;
