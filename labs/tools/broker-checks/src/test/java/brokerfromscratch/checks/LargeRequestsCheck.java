@@ -115,9 +115,10 @@ class LargeRequestsCheck {
 
         try (var connection = RawConnection.to(broker.port())) {
             commitFirst(connection);
+            connection.send(ApiKeys.OFFSET_DELETE, (short) 0, request);
 
-            assertThat(connection.ask(ApiKeys.OFFSET_DELETE, (short) 0, request).errorCounts())
-                    .containsEntry(Errors.UNKNOWN_TOPIC_OR_PARTITION, 99_999);
+            // A number and an error code for each. Kafka's parser would need that square itself.
+            assertThat(connection.receiveFrame().remaining()).isBetween(600_000, 600_100);
         }
     }
 
