@@ -1,13 +1,10 @@
 package minibroker.metadata;
 
-import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -26,9 +23,6 @@ public final class LeadershipProof implements PartitionListener {
 
     /** A round usually takes a millisecond. The connection's other partitions and requests wait, too, so this is short. */
     private static final int LONGEST_WAIT_MS = 1_000;
-    /** No newer leader would answer differently, or, for a member id, the client simply joins with it. */
-    private static final Set<Errors> HARMLESS = EnumSet.of(Errors.NONE, Errors.MEMBER_ID_REQUIRED, Errors.UNKNOWN_SERVER_ERROR,
-            Errors.INVALID_REQUEST, Errors.INVALID_REQUIRED_ACKS, Errors.UNSUPPORTED_VERSION);
 
     private final ReadBarrier barrier;
     private final Predicate<String> topics;
@@ -39,15 +33,6 @@ public final class LeadershipProof implements PartitionListener {
     public LeadershipProof(ReadBarrier barrier, Predicate<String> topics) {
         this.barrier = barrier;
         this.topics = topics;
-    }
-
-    /**
-     * Returns true if a client acts on this error instead of retrying: it starts over or gives up. Missing permissions don't
-     * count, because any broker may be behind with those, whether it leads or not.
-     */
-    public static boolean isVerdict(Errors error) {
-        return !HARMLESS.contains(error) && !(error.exception() instanceof RetriableException)
-                && !(error.exception() instanceof AuthorizationException);
     }
 
     /** Returns how many of this broker's leaderships have ended so far. */

@@ -11,6 +11,7 @@ import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
+import minibroker.wire.Verdicts;
 import minibroker.wire.WatchedResponder;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.ApiException;
@@ -91,7 +92,7 @@ public record ProvenCoordinatorHandler(LeadershipProof proof, OffsetCoordinator 
 
     private static boolean needsProof(AbstractRequest request, AbstractResponse response) {
         var errors = response.errorCounts().keySet();
-        if (errors.stream().anyMatch(LeadershipProof::isVerdict)) {
+        if (errors.stream().anyMatch(Verdicts::isVerdict)) {
             return true;
         }
         return errors.contains(Errors.NONE) && (READING.contains(request.apiKey()) || hasOtherShareEpoch(request, response));

@@ -7,6 +7,7 @@ import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
+import minibroker.wire.Verdicts;
 import minibroker.wire.WatchedResponder;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -104,6 +105,6 @@ public record ProvenLeaderHandler(LeadershipProof proof, ApiHandler next) implem
     }
 
     private static boolean isVerdict(short errorCode) {
-        return errorCode != Errors.NONE.code() && LeadershipProof.isVerdict(Errors.forCode(errorCode));
+        return errorCode != Errors.NONE.code() && Verdicts.isVerdict(Errors.forCode(errorCode));
     }
 }
