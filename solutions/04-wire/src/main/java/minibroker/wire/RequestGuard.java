@@ -95,7 +95,7 @@ public final class RequestGuard implements Responder {
         try {
             handler.handle(asked, request, this);
         } catch (RuntimeException | OutOfMemoryError e) {
-            answerWithError(e);
+            failed(e);
         }
         checkHeap();
     }
@@ -108,12 +108,7 @@ public final class RequestGuard implements Responder {
         try {
             step.run();
         } catch (RuntimeException | OutOfMemoryError e) {
-            // A producer retries after a closed connection. That helps when memory is short, but it would only repeat a bug.
-            if (e instanceof OutOfMemoryError && context.header.apiKey() == ApiKeys.PRODUCE) {
-                disconnect(e);
-            } else {
-                answerWithError(e);
-            }
+            failed(e);
         }
         checkHeap();
     }
@@ -128,8 +123,13 @@ public final class RequestGuard implements Responder {
         }
     }
 
-    private void answerWithError(Throwable failure) {
-        fail(failure, () -> client.fail(failure));
+    /** A producer retries after a closed connection. That helps when memory is short, but it would only repeat a bug. */
+    private void failed(Throwable failure) {
+        if (failure instanceof OutOfMemoryError && context.header.apiKey() == ApiKeys.PRODUCE) {
+            disconnect(failure);
+        } else {
+            fail(failure, () -> client.fail(failure));
+        }
     }
 
     private void disconnect(Throwable failure) {
@@ -184,7 +184,7 @@ public final class RequestGuard implements Responder {
             client.reply(response, whenSent);
             isAnswered = true;
         } catch (RuntimeException | OutOfMemoryError e) {
-            answerWithError(e);
+            failed(e);
         }
     }
 

@@ -94,6 +94,15 @@ class RequestGuardTest {
     }
 
     @Test
+    @DisplayName("does the same if the handler of a small Produce fails")
+    void smallProduce() {
+        receive(new ProduceRequestData().setAcks((short) -1), (context, body, reply) -> runOutOfMemory());
+
+        assertThat(connection.sent).isEmpty();
+        assertThat(connection.closedBecause).contains("its request has failed");
+    }
+
+    @Test
     @DisplayName("gets an error response if it is a Produce that meets a bug, because a retry would meet it again")
     void produceWithABug() {
         var request = new ProduceRequestData().setAcks((short) -1);
