@@ -27,6 +27,12 @@ public interface Connection {
     default void release() {}
 
     /**
+     * Reads nothing until {@link #resume}. So if the peer closes the connection meanwhile, this frame stays valid, and those that
+     * follow it are still delivered.
+     */
+    default void pauseReading() {}
+
+    /**
      * Closes immediately; frames that were not sent are dropped. The handler's {@code closed} is called once, in a later
      * poll.
      */

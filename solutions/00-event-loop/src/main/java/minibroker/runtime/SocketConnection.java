@@ -10,6 +10,7 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ import static java.nio.channels.SelectionKey.OP_WRITE;
 final class SocketConnection implements Connection, ReadyHandler {
     private static final Logger LOG = LoggerFactory.getLogger(SocketConnection.class);
     private static final int FRAMES_PER_TURN = 16;     // then the other connections have their turn
+    private static final long NANOS_PER_TURN = TimeUnit.MILLISECONDS.toNanos(10);      // the same, if the frames take long
 
     private final SocketTransport transport;
     private InetSocketAddress remoteAddress;
@@ -44,6 +46,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     private boolean untried;           // the address comes from a host name, and no frame has come from it yet
     private boolean handling;          // a frame was delivered, and resume() was not called yet
     private boolean released;          // the bytes of that frame are no longer needed
+    private boolean readingPaused;     // until that frame is handled
     private boolean delivering;        // inside handler.frame(), or writing what it has sent
     private boolean coalescing;        // the transport's WriteCoalescer holds responses of this connection, until its turn ends
     private boolean waitingForBuffer;  // the next frame needs a large buffer, and there is no room for one
@@ -209,6 +212,7 @@ final class SocketConnection implements Connection, ReadyHandler {
         release();
         handling = false;
         released = false;
+        readingPaused = false;
         lastActiveNanos = transport.nowNanos();
         if (!delivering) {
             transport.continueLater(this);
@@ -222,6 +226,11 @@ final class SocketConnection implements Connection, ReadyHandler {
             lastFrameNanos = transport.nowNanos();
             reader.done();
         }
+    }
+
+    @Override
+    public void pauseReading() {
+        readingPaused = handling;
     }
 
     @Override
@@ -338,13 +347,14 @@ final class SocketConnection implements Connection, ReadyHandler {
     private void deliverAndRead(boolean readable) throws IOException {
         var mayRead = readable;
         var frames = 0;
+        var beganNanos = transport.exactNanos();
         while (isOpen() && !handling) {
             var frame = reader.next();
             if (frame == null && !mayRead) {
                 break;
             } else if (frame == null) {
                 mayRead = read();
-            } else if (frames++ < FRAMES_PER_TURN) {
+            } else if (mayGoOn(frames++, beganNanos)) {
                 deliver(frame);
             } else {
                 transport.continueLater(this);
@@ -355,6 +365,13 @@ final class SocketConnection implements Connection, ReadyHandler {
         if (bytes.hasUnsent()) {
             want(OP_WRITE, true);
         }
+    }
+
+    private boolean mayGoOn(int frames, long beganNanos) {
+        if (frames == 0) {
+            return true;
+        }
+        return frames < FRAMES_PER_TURN && transport.exactNanos() - beganNanos < NANOS_PER_TURN;
     }
 
     private void deliver(ByteBuffer frame) throws IOException {
@@ -418,10 +435,11 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     /** Reads while a frame is being handled, as far as there is room: this is how we notice that the peer has gone. */
     private void readAhead() throws IOException {
-        var open = released || reader.isFull() || reader.read(bytes.input());
+        var mayRead = !released && !readingPaused;
+        var open = !mayRead || reader.isFull() || reader.read(bytes.input());
         if (!open && !hasUnsent()) {
             end("the peer closed the connection");
-        } else if (!open || released || reader.isFull()) {
+        } else if (!open || !mayRead || reader.isFull()) {
             want(OP_READ, false);          // until resume(); the peer may still read the response that is being sent
         }
     }

@@ -326,6 +326,11 @@ public final class SocketTransport implements Transport {
         return nowNanos;
     }
 
+    /** Reads the clock, whereas {@link #nowNanos} stands still during a poll. */
+    long exactNanos() {
+        return clock.nanos();
+    }
+
     ClosingLog log() {
         return log;
     }

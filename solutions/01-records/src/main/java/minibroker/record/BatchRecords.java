@@ -147,7 +147,6 @@ public final class BatchRecords {
             throws IOException {
         var appendTime = header.isLogAppendTime() ? header.maxTimestamp() : null;
         for (int i = 0; i < header.recordCount(); i++) {
-            records.nextRecord();
             var record = DefaultRecord.readPartiallyFrom(records, header.baseOffset(), header.baseTimestamp(),
                     header.baseSequence(), appendTime, Integer.MAX_VALUE);
             var summary = new RecordSummary(record.offset(), record.timestamp(), record.hasKey());
@@ -196,13 +195,13 @@ public final class BatchRecords {
 
     /**
      * Runs code of kafka-clients or a codec on bytes from a client. Anything it throws means that the bytes are malformed,
-     * even an {@link Error}: snappy throws one, and it would stop the broker. Errors of the virtual machine are the
-     * exception, because they have other causes, for example that the memory is used up.
+     * even an {@link Error}: snappy throws one, and it would stop the broker. Thousands of empty gzip streams in a row
+     * even overflow the stack. Only a lack of memory is passed on, because it has other causes.
      */
-    private static <T> T guarded(Supplier<T> step) {
+    static <T> T guarded(Supplier<T> step) {
         try {
             return step.get();
-        } catch (VirtualMachineError e) {
+        } catch (OutOfMemoryError e) {
             throw e;
         } catch (RuntimeException | Error e) {
             throw new MalformedBatchException("a compressed batch cannot be decompressed: " + e.getMessage(), e);

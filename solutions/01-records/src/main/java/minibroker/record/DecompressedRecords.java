@@ -9,13 +9,13 @@ import java.io.InputStream;
  * clients, and a mebibyte of gzip can decompress to a gibibyte of zeros, which takes three seconds.
  *
  * <p>The limit is 64 MiB, or 64 times the compressed size if that is more. No stock producer reaches it, because its buffer
- * for all batches has 32 MiB ({@code buffer.memory}). Each record counts as 64 bytes more than it has, because looking at it
- * takes time, too. Kafka has no such limit; there, a huge batch keeps only one of many threads busy.
+ * for all batches has 32 MiB ({@code buffer.memory}). A byte of a length or of another number counts eight times, because
+ * it cannot be skipped. Kafka has no such limit; there, a huge batch keeps only one of many threads busy.
  */
 final class DecompressedRecords extends FilterInputStream {
     static final long ALWAYS_ALLOWED = 64 << 20;
     private static final int MAX_RATIO = 64;
-    private static final int WORK_PER_RECORD = 64;      // bytes that could be decompressed in the same time
+    private static final int WORK_PER_SINGLE_BYTE = 8;  // bytes that could be decompressed in the same time
 
     private final long allowed;
     private long left;
@@ -25,11 +25,6 @@ final class DecompressedRecords extends FilterInputStream {
         super(decompressed);
         this.allowed = Math.max(ALWAYS_ALLOWED, (long) MAX_RATIO * compressedBytes);
         this.left = allowed;
-    }
-
-    /** Must be called before each record, because a record counts as more than its bytes. */
-    void nextRecord() throws IOException {
-        count(WORK_PER_RECORD);
     }
 
     private long count(long bytes) throws IOException {
@@ -43,7 +38,7 @@ final class DecompressedRecords extends FilterInputStream {
     @Override
     public int read() throws IOException {
         var next = in.read();
-        count(next < 0 ? 0 : 1);
+        count(next < 0 ? 0 : WORK_PER_SINGLE_BYTE);
         return next;
     }
 

@@ -35,9 +35,14 @@ public final class PacedRequest<T> {
         if (partitions.size() <= FEW_PARTITIONS) {
             partitions.forEach(action);
             then.run();
-            return;
+        } else {
+            inSteps(partitions, newPacer.get(), reply, action, then);
         }
-        var request = new PacedRequest<>(partitions.iterator(), newPacer.get(), reply, action, then);
+    }
+
+    /** The same, but even a few partitions may take several turns, because each of them can be a lot of work. */
+    public static <T> void inSteps(Collection<T> partitions, Pacer pacer, Responder reply, Consumer<T> action, Runnable then) {
+        var request = new PacedRequest<>(partitions.iterator(), pacer, reply, action, then);
         reply.whenGone(() -> request.isStopped = true);
         request.planStep();
     }

@@ -3,6 +3,7 @@ package minibroker.wire;
 import minibroker.runtime.Connection;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestContext;
 
 /**
@@ -64,6 +65,9 @@ final class PendingResponse implements Responder {
     public void whenGone(Runnable forget) {
         if (!exchange.isAnswered()) {
             client.whenGone(forget);
+            if (request instanceof ProduceRequest produce && produce.acks() == 0) {
+                connection.pauseReading();                             // its producer closes without waiting for us
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import minibroker.log.LogSettings;
 import minibroker.record.BatchFormat;
@@ -11,19 +12,19 @@ import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.BatchStamp;
 import minibroker.record.BatchValidator;
+import minibroker.record.Decompressor;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Checks a batch of a producer before it is stored, as Kafka's {@code LogValidator} does. {@link ClientRules} has the rules for
  * its header and its keys. This class checks the size and the timestamps, and that the records match the header.
  *
- * <p>Simplified: a compressed batch is decompressed only if the topic requires keys or limits the age of records, or if the
- * header has no largest timestamp. So invalid records in other compressed batches are noticed only by consumers. Kafka
- * decompresses every batch. Kafka also accepts log-append time in the header if the topic uses the producer's time, and it checks
- * all timestamps except -1.
+ * <p>Unlike this class, Kafka accepts log-append time in the header if the topic uses the producer's time, and it checks all
+ * timestamps except -1.
  */
 final class ClientBatchValidator {
     private static final int MAX_SHOWN_ERRORS = 3;
+    private static final int MAX_LISTED_ERRORS = 1_000;                 // a small compressed batch can have a million records
     private static final int LAST_CODEC = 4;                            // zstd
 
     private final ByteBuffer buffer;
@@ -32,6 +33,7 @@ final class ClientBatchValidator {
     private final LogSettings settings;
     private final long nowMs;
     private final List<RecordError> errors = new ArrayList<>(0);
+    private int invalidRecords;
     private boolean badTimestamp;
     private long largestTimestampMs = -1;
 
@@ -44,14 +46,14 @@ final class ClientBatchValidator {
     }
 
     /** Returns the error if the batch is rejected. The buffer must hold exactly one batch, and its position does not change. */
-    static Optional<AppendOutcome> refusal(ByteBuffer buffer, LogSettings settings, long nowMs) {
+    static Optional<AppendOutcome> refusal(ByteBuffer buffer, LogSettings settings, long nowMs, Decompressor decompressor) {
         if (buffer.remaining() < BatchFormat.HEADER_BYTES) {
             return refuse(Errors.CORRUPT_MESSAGE,
                     "a batch has at least " + BatchFormat.HEADER_BYTES + " bytes, got " + buffer.remaining());
         }
         var batch = new ClientBatchValidator(buffer, settings, nowMs);
         var refusal = batch.byHeader();
-        return refusal.isPresent() ? refusal : batch.byRecords();
+        return refusal.isPresent() ? refusal : batch.byRecords(decompressor);
     }
 
     private Optional<AppendOutcome> byHeader() {
@@ -94,13 +96,13 @@ final class ClientBatchValidator {
         return Optional.empty();
     }
 
-    private Optional<AppendOutcome> byRecords() {
-        var opened = header.codec() == 0 || mustOpenCompressed();
+    private Optional<AppendOutcome> byRecords(Decompressor decompressor) {
         try {
             if (header.codec() == 0) {
                 RecordScan.walk(buffer, position, header, this::check);
-            } else if (opened) {
-                checkCompressed();
+            } else {
+                decompressor.recordsOf(buffer, position, header)
+                        .ifPresentOrElse(records -> RecordScan.walk(records, header, this::check), this::checkInPieces);
             }
         } catch (RuntimeException e) {                                  // invalid lengths cause exceptions of many kinds
             return invalid("its records are invalid: " + e.getMessage());
@@ -108,18 +110,13 @@ final class ClientBatchValidator {
         if (!errors.isEmpty()) {
             return unlessBroken(refusalOfRecords());
         }
-        return opened && largestTimestampMs != header.maxTimestamp() ? correctedMaxTimestamp() : Optional.empty();
+        return largestTimestampMs != header.maxTimestamp() ? correctedMaxTimestamp() : Optional.empty();
     }
 
     /**
-     * A header without a largest timestamp (-1) comes from Sarama before 1.45.1, for example. Stored like that, the batch would
-     * not be found by its time, and {@code retention.ms} would never delete it.
+     * Replaces the header's largest timestamp by that of the records, as Kafka does. Sarama before 1.45.1 sends none (-1), for
+     * example, and such a batch would not be found by its time.
      */
-    private boolean mustOpenCompressed() {
-        return settings.compacted() || boundsOldTimestamps() || tooNew(header.maxTimestamp()) || header.maxTimestamp() < 0;
-    }
-
-    /** Replaces the header's largest timestamp by that of the records, as Kafka does. */
     private Optional<AppendOutcome> correctedMaxTimestamp() {
         if (crcIsWrong()) {
             return broken();                                            // a new CRC would hide the damage
@@ -128,16 +125,14 @@ final class ClientBatchValidator {
         return Optional.empty();
     }
 
-    private void checkCompressed() {
+    /** Checks a compressed batch whose records are too large to have them in memory together. */
+    private void checkInPieces() {
         var counted = new int[1];
         BatchRecords.find(buffer, position, record -> {
+            RecordScan.requireOffsetDelta(counted[0], record.offset() - header.baseOffset());
             check(counted[0]++, record.timestampMs(), record.hasKey());
             return false;                                               // continue with the next record
         });
-        if (counted[0] != header.recordCount()) {
-            throw new IllegalArgumentException(
-                    "the header counts " + header.recordCount() + " records, the batch holds " + counted[0]);
-        }
     }
 
     /** Checks one record and adds any problem to {@code errors}. It is called for every record, in order, even after an error. */
@@ -145,20 +140,22 @@ final class ClientBatchValidator {
         largestTimestampMs = Math.max(largestTimestampMs, timestampMs);
         var problem = ClientRules.keyProblem(hasKey, settings);
         if (problem.isPresent()) {
-            errors.add(new RecordError(index, problem.get()));
+            addError(index, problem::get);
         } else if (!settings.logAppendTime() && timestampMs >= 0 && (tooOld(timestampMs) || tooNew(timestampMs))) {
             badTimestamp = true;
-            errors.add(new RecordError(index, outOfBounds(timestampMs)));
+            addError(index, () -> outOfBounds(timestampMs));
+        }
+    }
+
+    private void addError(int index, Supplier<String> message) {
+        if (invalidRecords++ < MAX_LISTED_ERRORS) {
+            errors.add(new RecordError(index, message.get()));
         }
     }
 
     private String outOfBounds(long timestampMs) {
         return "timestamp " + timestampMs + " is not within message.timestamp.before.max.ms=" + settings.timestampBeforeMaxMs()
                 + " and message.timestamp.after.max.ms=" + settings.timestampAfterMaxMs() + " of the broker's time, " + nowMs;
-    }
-
-    private boolean boundsOldTimestamps() {
-        return !settings.logAppendTime() && settings.timestampBeforeMaxMs() != Long.MAX_VALUE;
     }
 
     /** Returns true if the timestamp is more than {@code timestampBeforeMaxMs} before the broker's time. */
@@ -175,7 +172,7 @@ final class ClientBatchValidator {
         var shown = errors.stream().limit(MAX_SHOWN_ERRORS).map(e -> "record " + e.batchIndex() + ": " + e.message())
                 .collect(Collectors.joining("; "));
         return new AppendOutcome(badTimestamp ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD, -1, -1, -1, List.copyOf(errors),
-                errors.size() + " of " + header.recordCount() + " records are invalid, so the batch is rejected; " + shown);
+                invalidRecords + " of " + header.recordCount() + " records are invalid, so the batch is rejected; " + shown);
     }
 
     /** Returns the error {@code INVALID_RECORD}. The producer must not retry, because the batch would still be invalid. */

@@ -11,6 +11,7 @@ import minibroker.log.PartitionLog;
 import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.BatchValidator;
+import minibroker.record.Decompressor;
 import minibroker.record.MalformedBatchException;
 import minibroker.runtime.Clock;
 import org.apache.kafka.common.TopicIdPartition;
@@ -32,6 +33,7 @@ public final class LeaderAppend {
     private final Partitions partitions;
     private final AppendGate appendGate;
     private final AckGate ackGate;
+    private final Decompressor decompressor = new Decompressor();
 
     public LeaderAppend(Clock clock, Partitions partitions, AppendGate appendGate, AckGate ackGate) {
         this.clock = clock;
@@ -84,7 +86,7 @@ public final class LeaderAppend {
         }
         if (attempt.origin() == AppendOrigin.CLIENT) {
             var log = partitions.find(attempt.partition()).orElseThrow().log();
-            var refusal = ClientBatchValidator.refusal(attempt.batches(), log.settings(), clock.wallMs());
+            var refusal = ClientBatchValidator.refusal(attempt.batches(), log.settings(), clock.wallMs(), decompressor);
             if (refusal.isPresent()) {
                 attempt.then().accept(refusal.get().withLogStart(logStart(log)));
                 return;

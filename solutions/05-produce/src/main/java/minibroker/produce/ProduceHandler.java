@@ -1,6 +1,7 @@
 package minibroker.produce;
 
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +10,6 @@ import java.util.function.Supplier;
 import minibroker.log.AppendOrigin;
 import minibroker.metadata.MetadataImage;
 import minibroker.record.BatchFormat;
-import minibroker.record.BatchHeader;
 import minibroker.runtime.Pacer;
 import minibroker.wire.ApiContext;
 import minibroker.wire.PacedHandler;
@@ -79,7 +79,9 @@ public final class ProduceHandler implements PacedHandler {
                         baseOffset -> responder.written(), client.guarded(result -> results.add(partition, result)));
             }
         };
-        if (request.acks() == 0) {                                      // the producer may close its connection without waiting
+        if (batches.size() > 1 && anyIsCompressed(batches.values())) {  // each may decompress to many megabytes
+            PacedRequest.inSteps(batches.entrySet(), newPacer.get(), client, append, () -> {});
+        } else if (request.acks() == 0) {                               // the producer may close its connection without waiting
             batches.entrySet().forEach(append);
         } else {
             PacedRequest.forEach(batches.entrySet(), newPacer, client, append, () -> {});
@@ -138,12 +140,28 @@ public final class ProduceHandler implements PacedHandler {
         if (batch.records() == null || batch.records().sizeInBytes() == 0) {
             return Optional.of(AppendOutcome.of(Errors.INVALID_RECORD, "no batch for partition " + batch.index()));
         }
-        var bytes = bytesOf(batch);
-        if (context.apiVersion() < FIRST_VERSION_WITH_ZSTD && bytes.remaining() >= BatchFormat.HEADER_BYTES
-                && BatchHeader.read(bytes, bytes.position()).codec() == ZSTD) {
+        if (context.apiVersion() < FIRST_VERSION_WITH_ZSTD && codecOf(batch) == ZSTD) {
             return refuse(Errors.UNSUPPORTED_COMPRESSION_TYPE);         // consumers of that age cannot read it (KIP-110)
         }
         return Optional.empty();
+    }
+
+    private static boolean anyIsCompressed(Collection<PartitionProduceData> batches) {
+        for (var batch : batches) {
+            if (codecOf(batch) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns 0 if the batch is not compressed, or is too short for a header. */
+    private static int codecOf(PartitionProduceData batch) {
+        if (batch.records() == null || batch.records().sizeInBytes() < BatchFormat.HEADER_BYTES) {
+            return 0;
+        }
+        var bytes = bytesOf(batch);
+        return bytes.getShort(bytes.position() + BatchFormat.ATTRIBUTES) & BatchFormat.CODEC_MASK;
     }
 
     private static ByteBuffer bytesOf(PartitionProduceData batch) {

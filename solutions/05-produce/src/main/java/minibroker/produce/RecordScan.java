@@ -6,7 +6,7 @@ import minibroker.record.BatchHeader;
 import minibroker.record.Varint;
 
 /**
- * Reads the records of one uncompressed batch without creating objects for them, to check that they match the batch's header.
+ * Reads the records of one batch without creating objects for them, to check that they match the batch's header.
  *
  * <pre>
  *   length varint │ attributes int8 │ timestampDelta varlong │ offsetDelta varint │
@@ -33,14 +33,26 @@ final class RecordScan {
     }
 
     /**
-     * Calls the visitor for each record.
+     * Calls the visitor for each record of an uncompressed batch.
      *
      * @throws RuntimeException if the records are invalid; preferably an {@link IllegalArgumentException} with the reason
      */
     static void walk(ByteBuffer buffer, int position, BatchHeader header, Visitor visitor) {
         var bytes = buffer.duplicate();
         bytes.position(position + BatchFormat.HEADER_BYTES).limit(position + header.sizeInBytes());
-        new RecordScan(bytes, header).walk(visitor);
+        walk(bytes, header, visitor);
+    }
+
+    /** The same for the remaining bytes of {@code records}, for example after they were decompressed. */
+    static void walk(ByteBuffer records, BatchHeader header, Visitor visitor) {
+        new RecordScan(records, header).walk(visitor);
+    }
+
+    /** Throws unless the record's offset follows that of the record before it. */
+    static void requireOffsetDelta(int index, long offsetDelta) {
+        if (offsetDelta != index) {
+            throw new IllegalArgumentException("record " + index + " has offset delta " + offsetDelta);
+        }
     }
 
     private void walk(Visitor visitor) {
@@ -67,10 +79,7 @@ final class RecordScan {
         var end = bytes.position() + length;
         bytes.get();                                                    // attributes: none are defined for records
         var timestampMs = header.baseTimestamp() + Varint.readLong(bytes);
-        var offsetDelta = Varint.readInt(bytes);
-        if (offsetDelta != index) {
-            throw new IllegalArgumentException("record " + index + " has offset delta " + offsetDelta);
-        }
+        requireOffsetDelta(index, Varint.readInt(bytes));
         var hasKey = skip(end, "key");
         skip(end, "value");
         skipHeaders(end);

@@ -11,6 +11,7 @@ import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
 import minibroker.record.BatchStamp;
 import minibroker.record.BatchValidator;
+import minibroker.record.Decompressor;
 import minibroker.runtime.Settings;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("What a producer may send")
 class ClientBatchValidatorTest {
     private static final long NOW = 1_700_000_000_000L;
+    private static final Decompressor DECOMPRESSOR = new Decompressor();
 
     private static ByteBuffer threeReadings() {
         return BatchBuilder.startingAt(0)
@@ -42,7 +44,7 @@ class ClientBatchValidatorTest {
     }
 
     private static Errors verdict(ByteBuffer batch, LogSettings settings) {
-        return ClientBatchValidator.refusal(batch, settings, NOW).map(AppendOutcome::error).orElse(Errors.NONE);
+        return ClientBatchValidator.refusal(batch, settings, NOW, DECOMPRESSOR).map(AppendOutcome::error).orElse(Errors.NONE);
     }
 
     /** Changes a header field and makes the CRC right again: a producer that lies, not a network that breaks. */
@@ -102,7 +104,7 @@ class ClientBatchValidatorTest {
                 new SimpleRecord(NOW, "c1".getBytes(), new byte[1]), new SimpleRecord(NOW, null, new byte[1])).buffer();
 
         for (var batch : List.of(threeReadings(), compressed)) {
-            var refusal = ClientBatchValidator.refusal(batch, topic("cleanup.policy", "compact"), NOW).orElseThrow();
+            var refusal = ClientBatchValidator.refusal(batch, topic("cleanup.policy", "compact"), NOW, DECOMPRESSOR).orElseThrow();
             assertThat(refusal.error()).isEqualTo(Errors.INVALID_RECORD);
             assertThat(refusal.recordErrors()).extracting(RecordError::batchIndex).containsExactly(BatchHeader.read(batch, 0).recordCount() - 1);
         }
@@ -135,10 +137,10 @@ class ClientBatchValidatorTest {
         int at = BatchFormat.ATTRIBUTES + random.nextInt(batch.limit() - BatchFormat.ATTRIBUTES);
         batch.put(at, (byte) (batch.get(at) + 1 + random.nextInt(255)));
 
-        var wrongCrc = ClientBatchValidator.refusal(batch.duplicate(), topic(), NOW);        // must not throw
+        var wrongCrc = ClientBatchValidator.refusal(batch.duplicate(), topic(), NOW, DECOMPRESSOR);        // must not throw
         wrongCrc.ifPresent(refusal -> assertThat(refusal.error()).as("seed %d, byte %d", run.getCurrentRepetition(), at)
                 .isEqualTo(Errors.CORRUPT_MESSAGE));
-        ClientBatchValidator.refusal(lying(batch, () -> {}), topic(), NOW);                   // a right CRC must not make it throw either
+        ClientBatchValidator.refusal(lying(batch, () -> {}), topic(), NOW, DECOMPRESSOR);                   // a right CRC must not make it throw either
         var cut = threeReadings().limit(random.nextInt(batch.limit()));
         assertThat(verdict(cut, topic())).as("cut to %d bytes", cut.limit())
                 .isEqualTo(cut.limit() < BatchFormat.HEADER_BYTES ? Errors.CORRUPT_MESSAGE : Errors.INVALID_RECORD);

@@ -35,6 +35,11 @@ abstract class ForwardingConnection implements Connection {
     }
 
     @Override
+    public void pauseReading() {
+        next().pauseReading();
+    }
+
+    @Override
     public void close(String why) {
         next().close(why);
     }
