@@ -16,13 +16,14 @@ public final class Bench {
             .flatMap(List::stream).collect(Collectors.toMap(scenario -> "size-" + scenario.name(), scenario -> scenario)));
     private static final String USAGE =
             "usage: bench.sh [--jar JAR] [--before JAR] [--port FIRST] [--only kafka|ours] [PART[=SECONDS]]...\n"
-            + "parts: one start tls three failover kills partitions queue idle-10 idle-3000 kills-3000,\n"
+            + "parts: one codecs start tls three failover kills partitions queue idle-10 idle-3000 kills-3000,\n"
             + "sizes, or some of them: " + String.join(" ", SCENARIOS.keySet()) + ",\n"
             + "and with --before: change-one change-three";
     private static final Map<String, Integer> SECONDS = Map.ofEntries(Map.entry("one", 180), Map.entry("start", 20),
             Map.entry("tls", 45), Map.entry("three", 60), Map.entry("failover", 55), Map.entry("kills", 30),
             Map.entry("partitions", 90), Map.entry("queue", 120), Map.entry("idle-10", 120), Map.entry("idle-3000", 240),
-            Map.entry("kills-3000", 90), Map.entry("change-one", 110), Map.entry("change-three", 180));
+            Map.entry("kills-3000", 90), Map.entry("change-one", 110), Map.entry("change-three", 180),
+            Map.entry("codecs", 180));
     private static final Map<String, String> OPTIONS = new HashMap<>(Map.of("--port", "21000", "--before", "", "--only", "",
             "--jar", HOME.resolveSibling("target/mini-broker.jar").toString()));
     private static final int MIB = 1 << 20;
@@ -93,6 +94,7 @@ public final class Bench {
         try {
             switch (part) {
                 case "one" -> oneBroker();
+                case "codecs" -> codecs();
                 case "start" -> start();
                 case "tls" -> tls();
                 case "three" -> threeBrokers();
@@ -135,6 +137,17 @@ public final class Bench {
         rounds.add("ms from sending to receiving a record, 99th percentile", both, load -> load.latency(300));
         rounds.add("CPU ms for a transaction of 100 records", both, load -> load.transactions(20));
         rounds.afterEach(limit::deleteWritten);
+        playWarm(both);
+    }
+
+    private void codecs() throws Exception {
+        var both = warm(kafkaAndOurs(1, false), 30_000);
+        for (var codec : List.of("gzip", "snappy", "lz4", "zstd")) {
+            rounds.add("CPU s/GiB, %s, batches of 2 KiB".formatted(codec), both,
+                    load -> load.write(2 * MIB, 100, 6, 2048, codec));
+            rounds.add("CPU s/GiB, %s, batches of 64 KiB".formatted(codec), both,
+                    load -> load.write(8 * MIB, 1024, 6, 65_536, codec));
+        }
         playWarm(both);
     }
 
