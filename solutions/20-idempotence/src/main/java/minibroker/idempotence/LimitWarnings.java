@@ -53,9 +53,9 @@ final class LimitWarnings {
 
     /** Warns that a new producer must wait, and returns the reason for its response. */
     String refused(String logName, long producerId) {
-        var reason = "open transactions fill " + limit;
+        var reason = "producers that may still retry or have an open transaction fill " + limit;
         if (refused.add()) {
-            log.accept("%s: %s refuses the new producer %d until one ends. Batches refused since the start: %d"
+            log.accept("%s: %s refuses the new producer %d until there is room. Batches refused since the start: %d"
                     .formatted(reason, logName, producerId, refused.count));
         }
         return reason;

@@ -78,7 +78,7 @@ final class LimitedProducerState implements DerivedState {
     public AppendDecision admit(BatchHeader batch, AppendOrigin origin) {
         var decision = state.admit(batch, origin);
         if (decision instanceof AppendDecision.Accepted && origin == AppendOrigin.CLIENT && batch.isIdempotent()) {
-            decision = shared.newProducers().admit(log, batch);
+            decision = shared.newProducers().admit(log, batch, shared.clock().wallMs());
         }
         admitted = decision instanceof AppendDecision.Accepted ? batch : null;
         return decision;

@@ -8,11 +8,11 @@ import minibroker.record.BatchHeader;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Lets a producer that a log does not know wait while open transactions fill the {@link ProducerLimit}. Only a leader does this,
- * because a follower and a replay must accept what is in the log. Loop thread only.
+ * Lets a producer that a log does not know wait while the {@link ProducerLimit} has no room. Only a leader does this, because a
+ * follower and a replay must accept what is in the log. Loop thread only.
  */
 final class NewProducers {
-    private static final int MAX_WAITING = 10_000;
+    static final int MAX_WAITING = 10_000;
 
     private record Writer(String log, long producerId, short epoch) {
         static Writer of(Log log, BatchHeader batch) {
@@ -23,6 +23,7 @@ final class NewProducers {
     private final ProducerLimit limit;
     private final LimitWarnings warnings;
     private final Map<Writer, Integer> waiting = new LinkedHashMap<>();        // the sequence number of the first refused batch
+    private long incompleteUntilMs = Long.MIN_VALUE;                           // until then, some may be missing from waiting
 
     NewProducers(ProducerLimit limit, LimitWarnings warnings) {
         this.limit = limit;
@@ -33,17 +34,24 @@ final class NewProducers {
      * Decides about a batch whose sequence number is right. All clients send a batch again after {@code NOT_ENOUGH_REPLICAS}. An
      * unknown producer may begin with any number, so its second batch must be kept from overtaking a first one that was refused.
      */
-    AppendDecision admit(Log log, BatchHeader batch) {
-        if (!limit.hasRoomFor(log, batch.producerId())) {
+    AppendDecision admit(Log log, BatchHeader batch, long nowMs) {
+        if (!limit.hasRoomFor(log, batch.producerId(), nowMs) || mayOvertakeUnnoticed(log, batch, nowMs)) {
             waiting.merge(Writer.of(log, batch), batch.baseSequence(), Math::min);
             if (waiting.size() > MAX_WAITING) {
                 waiting.remove(waiting.keySet().iterator().next());
+                incompleteUntilMs = nowMs + ProducerLimit.RETRY_MS;
             }
             return new AppendDecision.Refused(Errors.NOT_ENOUGH_REPLICAS, warnings.refused(log.name(), batch.producerId()));
         }
         var first = waiting.isEmpty() ? null : waiting.get(Writer.of(log, batch));
         return first == null || batch.baseSequence() <= first ? AppendDecision.ACCEPT : new AppendDecision.Refused(
                 Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, "expected sequence %d, received %d".formatted(first, batch.baseSequence()));
+    }
+
+    /** Such a batch is refused once, because a producer sends its refused batches again in their order. */
+    private boolean mayOvertakeUnnoticed(Log log, BatchHeader batch, long nowMs) {
+        return nowMs < incompleteUntilMs && batch.baseSequence() > 0 && !log.knows(batch.producerId())
+                && !waiting.containsKey(Writer.of(log, batch));
     }
 
     /** Ends the wait of the batch's producer. */

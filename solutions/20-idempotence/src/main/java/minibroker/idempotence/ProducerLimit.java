@@ -2,7 +2,6 @@ package minibroker.idempotence;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,7 +17,11 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>Without a limit, a client that invents producer ids could fill the heap. But the retry of a forgotten producer is stored
- * again, so the one whose last batch is the oldest goes first. The order in which the broker reads its logs plays no part.
+ * again, so a producer stays for {@link #RETRY_MS} after its last batch, and {@link NewProducers} wait meanwhile. After that, the
+ * one whose last batch is the oldest goes first. The order in which the broker reads its logs plays no part.
+ *
+ * <p>Coordinators, followers and a replay can't wait, so they may exceed the limit. Only at twice the limit is a producer
+ * forgotten although it may still retry, because the alternative is a full heap.
  *
  * <p>An age can be wrong, because it may come from a client's clock ({@link LimitedProducerState}). The order within one log is
  * always right. So a quarter of the limit is divided among the logs, and each keeps its newest producers there, whatever their
@@ -27,6 +30,8 @@ import java.util.stream.Stream;
 final class ProducerLimit {
     /** Heap memory for a typical producer, and for its places in the maps. */
     static final int BYTES_PER_PRODUCER = 512;
+    /** Java's producer retries for two minutes by default, and librdkafka's for five. A timestamp may be ten seconds early. */
+    static final long RETRY_MS = 310_000;
 
     /**
      * The last batch of a producer in one log.
@@ -36,7 +41,11 @@ final class ProducerLimit {
      * @param seenMs    when this broker has written, copied or replayed it
      * @param isOpen    true if it belongs to a transaction that has no marker yet
      */
-    record LastBatch(Log log, ProducerEntry entry, long endOffset, long writtenMs, long seenMs, boolean isOpen) {}
+    record LastBatch(Log log, ProducerEntry entry, long endOffset, long writtenMs, long seenMs, boolean isOpen) {
+        boolean mayBeRetried(long nowMs) {
+            return nowMs - writtenMs < RETRY_MS;
+        }
+    }
 
     /** A log that shares the limit. */
     static final class Log {
@@ -44,7 +53,7 @@ final class ProducerLimit {
         private final ProducerState state;
         private final Consumer<ProducerEntry> whenWritten;
         private final Map<ProducerEntry, LastBatch> newest = new LinkedHashMap<>();       // in the order of the log
-        private final Set<Long> open = new LinkedHashSet<>();                             // producers with an open transaction
+        private final Set<Long> producerIds = new TreeSet<>();                            // of all that it remembers
 
         private Log(String name, ProducerState state, Consumer<ProducerEntry> whenWritten) {
             this.name = name;
@@ -54,6 +63,10 @@ final class ProducerLimit {
 
         String name() {
             return name;
+        }
+
+        boolean knows(long producerId) {
+            return producerIds.contains(producerId);
         }
     }
 
@@ -121,9 +134,13 @@ final class ProducerLimit {
 
     /** Replaces the last batch of a producer, and forgets other producers if there are too many. */
     void remember(LastBatch batch) {
-        takeOut(all.put(batch.entry(), batch));
+        var before = all.put(batch.entry(), batch);
+        if (before == null) {
+            batch.log().producerIds.add(batch.entry().producerId());
+        } else {
+            takeOut(before);
+        }
         if (batch.isOpen()) {
-            batch.log().open.add(batch.entry().producerId());
             open++;
         } else {
             batch.log().newest.put(batch.entry(), batch);
@@ -132,11 +149,15 @@ final class ProducerLimit {
         var staying = batch.isOpen() ? open : open + 1;
         while (all.size() > Math.max(maxProducers, staying)) {
             var oldest = oldestExcept(batch);
+            if (oldest.mayBeRetried(batch.seenMs()) && all.size() - maxProducers <= maxProducers) {
+                return;
+            }
             oldest.log().state.forget(oldest.entry());
             whenForcedOut.accept(oldest);
         }
     }
 
+    /** Returns the next batch to forget. {@code written} may be null. */
     private LastBatch oldestExcept(LastBatch written) {
         if (older.isEmpty() || older.size() == 1 && older.first() == written) {        // open transactions have taken the room
             logs.values().forEach(log -> keepNewest(log, 0));
@@ -146,24 +167,27 @@ final class ProducerLimit {
 
     /** Called when a log has forgotten the producer {@code entry}. */
     void forgotten(ProducerEntry entry) {
-        takeOut(all.remove(entry));
+        var batch = all.remove(entry);
+        if (batch != null) {
+            batch.log().producerIds.remove(entry.producerId());
+            takeOut(batch);
+        }
     }
 
     private void takeOut(LastBatch batch) {
-        if (batch == null) {
-            return;
-        }
         if (batch.isOpen()) {
-            batch.log().open.remove(batch.entry().producerId());
             open--;
         } else if (batch.log().newest.remove(batch.entry()) == null) {
             older.remove(batch);
         }
     }
 
-    /** Returns false if open transactions fill the limit, and the producer has none in this log. */
-    boolean hasRoomFor(Log log, long producerId) {
-        return open < maxProducers || log.open.contains(producerId);
+    /** Returns false if the log doesn't know this producer, the limit is reached, and no other producer can be forgotten. */
+    boolean hasRoomFor(Log log, long producerId, long nowMs) {
+        if (all.size() < maxProducers || log.knows(producerId)) {
+            return true;
+        }
+        return open < maxProducers && !oldestExcept(null).mayBeRetried(nowMs);
     }
 
     /** Returns true if the producer's last batch was written after the first time, or seen after the second one. */

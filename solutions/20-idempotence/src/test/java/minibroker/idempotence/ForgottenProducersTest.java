@@ -183,6 +183,7 @@ class ForgottenProducersTest {
             var producer = run.random().nextInt(30);
             var topic = log == 0 ? "visits" : "orders";
             var sequence = sequences[log][producer]++;
+            run.simulation().runFor(ProducerLimit.RETRY_MS);
             run.say("producer %d writes to %s: %s", producer, topic,
                     producer < 2 ? leader.sendInTransaction(topic, producer, sequence) : leader.send(topic, producer, sequence));
         }
@@ -199,6 +200,7 @@ class ForgottenProducersTest {
     private void endedProducers(String topic, int count, long skewMs) {
         for (int i = 0; i < count; i++) {
             broker.send(topic, nextProducerId++, 0, broker.nowMs() + skewMs);
+            simulation.runFor(ProducerLimit.RETRY_MS);
         }
     }
 }

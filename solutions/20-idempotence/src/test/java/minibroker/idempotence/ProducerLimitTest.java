@@ -32,6 +32,58 @@ class ProducerLimitTest {
     }
 
     @Test
+    @DisplayName("keeps a producer for as long as it may retry, and lets new ones wait meanwhile")
+    void keepsRetryingProducers() {
+        broker.send("readings", 7, 0);
+        flood(100);
+        simulation.runFor(299_000);
+
+        assertThat(errorOf(broker.send("readings", 8, 0)).exception()).isInstanceOf(RetriableException.class);
+        assertThat(broker.send("readings", 7, 0)).isInstanceOf(Duplicate.class);
+        assertThat(broker.start("alarms", "readings").send("readings", 7, 0)).isInstanceOf(Duplicate.class);
+        assertThat(broker.send("readings", 7, 1)).as("a known producer goes on").isInstanceOf(Appended.class);
+
+        simulation.runFor(12_000);
+        assertThat(broker.send("readings", 8, 0)).isInstanceOf(Appended.class);
+    }
+
+    @Test
+    @DisplayName("never makes a coordinator wait, nor forgets a retrying producer for it")
+    void coordinatorsDoNotWait() {
+        broker.send("readings", 7, 0);
+        flood(100);
+
+        LongStream.range(0, LIMIT).forEach(id -> assertThat(broker.commit("readings", 50 + id)).isInstanceOf(Appended.class));
+
+        assertThat(broker.send("readings", 7, 0)).isInstanceOf(Duplicate.class);
+    }
+
+    @Test
+    @DisplayName("is doubled at most by a follower of a larger broker")
+    void followersAreBounded() {
+        var leader = new SeveralLogs(simulation, "leader", 1_000, ONE_SEGMENT).start("alarms");
+        LongStream.range(0, 100).forEach(producer -> leader.send("alarms", producer, 0));
+
+        broker.catchUpWith(leader, "alarms");
+
+        assertThat(broker.remembered("alarms")).hasSize(2 * LIMIT).contains(99L);
+    }
+
+    @Test
+    @DisplayName("keeps the order of refused batches even if too many producers wait to remember them all")
+    void keepsTheOrderInAFlood() {
+        flood(LIMIT);
+        broker.send("readings", 7, 0);
+        simulation.runFor(ProducerLimit.RETRY_MS - 2 * NewProducers.MAX_WAITING);
+        flood(LIMIT + NewProducers.MAX_WAITING);
+        simulation.runFor(NewProducers.MAX_WAITING);
+
+        assertThat(errorOf(broker.send("readings", 7, 1)).exception()).isInstanceOf(RetriableException.class);
+        assertThat(broker.send("readings", 7, 0)).isInstanceOf(Appended.class);
+        assertThat(broker.send("readings", 7, 1)).isInstanceOf(Appended.class);
+    }
+
+    @Test
     @DisplayName("does not include producers whose batches were truncated, that have expired, or whose topic was deleted")
     void countsOnlyWhatIsRemembered() {
         broker.send("readings", 1, 0);
@@ -51,13 +103,15 @@ class ProducerLimitTest {
     @Test
     @DisplayName("is named in a warning if a producer is forgotten before it has expired, at most once a minute")
     void warns() {
-        LongStream.range(0, LIMIT + 100).forEach(producer -> broker.send("readings", producer, 0));
+        LongStream.range(0, LIMIT).forEach(producer -> broker.send("readings", producer, 0));
+        simulation.runFor(ProducerLimit.RETRY_MS);
+        LongStream.range(100, 105).forEach(producer -> broker.send("readings", producer, 0));
         assertThat(broker.warnings).singleElement().asString().contains("limit of 16 producers", "readings-0 forgets producer 0");
 
         simulation.runFor(60_000);
         broker.send("readings", 1_000, 0);
 
-        assertThat(broker.warnings).hasSize(2).last().asString().endsWith("since the start: 101");
+        assertThat(broker.warnings).hasSize(2).last().asString().endsWith("since the start: 6");
     }
 
     @Test
@@ -84,6 +138,7 @@ class ProducerLimitTest {
         assertThat(broker.sendInTransaction("alarms", 1_000, 1)).as("an open transaction goes on").isInstanceOf(Appended.class);
 
         assertThat(broker.commit("alarms", 1_000)).isInstanceOf(Appended.class);
+        simulation.runFor(ProducerLimit.RETRY_MS);
         assertThat(broker.send("readings", 7, 0)).isInstanceOf(Appended.class);
         assertThat(broker.send("readings", 7, 0)).isInstanceOf(Duplicate.class);
     }
@@ -94,6 +149,7 @@ class ProducerLimitTest {
         openTransactions("alarms", LIMIT);
         broker.send("readings", 7, 0);
         broker.commit("alarms", 1_000);
+        simulation.runFor(ProducerLimit.RETRY_MS);
 
         assertThat(errorOf(broker.send("readings", 7, 1))).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(broker.send("readings", 7, 0)).isInstanceOf(Appended.class);
@@ -116,8 +172,13 @@ class ProducerLimitTest {
     @DisplayName("cannot be filled with batches that only have the largest timestamp, like an open transaction")
     void largestTimestamp() {
         LongStream.range(0, 2 * LIMIT).forEach(producer -> broker.send("readings", producer, 0, Long.MAX_VALUE));
+        simulation.runFor(ProducerLimit.RETRY_MS);
 
         assertThat(broker.send("alarms", 100, 0)).isInstanceOf(Appended.class);
+    }
+
+    private void flood(int producers) {
+        LongStream.range(0, producers).forEach(producer -> broker.send("alarms", 1_000 + producer, 0));
     }
 
     private void openTransactions(String topic, int count) {
