@@ -9,9 +9,9 @@ ARG BASE_IMAGE=debian:bookworm-slim
 
 FROM ${JDK_IMAGE} AS java
 # before JDK 22, jdk.crypto.ec has the elliptic curves of TLS
-ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.crypto.ec,jdk.unsupported
+ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.crypto.ec,jdk.management,jdk.unsupported
 # java.desktop has java.beans, without which the exporter cannot read its rules
-ARG FOR_EXPORTER=java.desktop,java.instrument,jdk.httpserver,jdk.management
+ARG FOR_EXPORTER=java.desktop,java.instrument,jdk.httpserver
 # jlink needs a new folder, and Temurin's own JDK is in /opt/java
 RUN jlink --add-modules $FOR_BROKER,$FOR_EXPORTER \
         --no-header-files --no-man-pages --output /opt/runtime

@@ -1,5 +1,9 @@
 package minibroker;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import minibroker.topics.PartitionLimit;
+
 /** Divides the heap among the layers. */
 final class Heap {
     private Heap() {
@@ -11,5 +15,12 @@ final class Heap {
      */
     static long shareBytes() {
         return Runtime.getRuntime().maxMemory() / 8;
+    }
+
+    /** Returns how many partitions fit into this process. Windows has no limit on open files that a broker could reach. */
+    static PartitionLimit partitionLimit() {
+        var files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount() : -1;        // "unlimited" is negative, too
+        return PartitionLimit.of(Runtime.getRuntime().maxMemory(), files > 0 ? files : Long.MAX_VALUE);
     }
 }

@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 record ReplicaMoves(BrokerContext context, ClusterMetadata metadata) {
 
     void putRequests(RequestTable table) {
-        var handler = new ReassignmentHandler(context.loop(), metadata, context.config().configuration());
+        var handler = new ReassignmentHandler(context.loop(), metadata, context.config().configuration(), Heap.partitionLimit());
         table.put(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, handler::alter)
                 .put(ApiKeys.LIST_PARTITION_REASSIGNMENTS, handler::list);
     }

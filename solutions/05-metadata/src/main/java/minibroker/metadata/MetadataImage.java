@@ -27,18 +27,20 @@ import org.pcollections.TreePMap;
  *
  * @param topics     by name
  * @param topicsById the same topics by id
+ * @param replicas   how many partitions each broker has; one without any is left out
  * @param parts      the state of later layers by the name of its class; see {@link #part}
  */
 public record MetadataImage(
         TreePMap<Integer, Broker> brokers,
         TreePMap<String, Topic> topics,
         TreePMap<Uuid, Topic> topicsById,
+        TreePMap<Integer, Integer> replicas,
         TreePMap<Resource, TreePMap<String, String>> configs,
         TreePMap<String, Object> parts) {
 
     /** The image before the first record. */
-    public static final MetadataImage EMPTY =
-            new MetadataImage(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+    public static final MetadataImage EMPTY = new MetadataImage(
+            TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
 
     /** The {@code resourceName} of the settings that apply to all brokers. */
     public static final String ALL_BROKERS = "";
@@ -173,11 +175,11 @@ public record MetadataImage(
      * must also be a {@link MetadataRecord} that restores itself, or a {@link Part}.
      */
     public MetadataImage withPart(Object part) {
-        return new MetadataImage(brokers, topics, topicsById, configs, parts.plus(part.getClass().getName(), part));
+        return new MetadataImage(brokers, topics, topicsById, replicas, configs, parts.plus(part.getClass().getName(), part));
     }
 
     MetadataImage withBrokers(TreePMap<Integer, Broker> changed) {
-        return new MetadataImage(changed, topics, topicsById, configs, parts);
+        return new MetadataImage(changed, topics, topicsById, replicas, configs, parts);
     }
 
     /** Returns the topic that a record refers to. */
@@ -187,18 +189,41 @@ public record MetadataImage(
     }
 
     MetadataImage withTopic(Topic topic) {
-        return new MetadataImage(brokers, topics.plus(topic.name(), topic), topicsById.plus(topic.id(), topic), configs, parts);
+        return withTopic(topic, replicas);
+    }
+
+    private MetadataImage withTopic(Topic topic, TreePMap<Integer, Integer> counts) {
+        return new MetadataImage(brokers, topics.plus(topic.name(), topic), topicsById.plus(topic.id(), topic), counts, configs,
+                parts);
+    }
+
+    MetadataImage withPartition(PartitionRecord now) {
+        var topic = existing(now.topicId());
+        var before = topic.partition(now.partition()).map(PartitionRecord::replicas).orElse(List.of());
+        return withTopic(new Topic(topic.name(), topic.id(), topic.partitions().plus(now.partition(), now)),
+                before.equals(now.replicas()) ? replicas : counted(counted(replicas, before, -1), now.replicas(), 1));
+    }
+
+    private static TreePMap<Integer, Integer> counted(TreePMap<Integer, Integer> before, List<Integer> brokerIds, int change) {
+        var counts = before;
+        for (var id : brokerIds) {
+            var count = counts.getOrDefault(id, 0) + change;
+            counts = count == 0 ? counts.minus(id) : counts.plus(id, count);
+        }
+        return counts;
     }
 
     MetadataImage withoutTopic(Topic topic) {
+        var brokerIds = topic.partitions().values().stream().flatMap(partition -> partition.replicas().stream()).toList();
         return new MetadataImage(brokers, topics.minus(topic.name()), topicsById.minus(topic.id()),
+                counted(replicas, brokerIds, -1),
                 configs.minus(new Resource(ResourceKind.TOPIC, topic.name())), parts);
     }
 
     MetadataImage withConfig(Resource resource, String name, String valueOrNull) {
         var before = configs.getOrDefault(resource, TreePMap.empty());
         var after = valueOrNull == null ? before.minus(name) : before.plus(name, valueOrNull);
-        return new MetadataImage(brokers, topics, topicsById,
+        return new MetadataImage(brokers, topics, topicsById, replicas,
                 after.isEmpty() ? configs.minus(resource) : configs.plus(resource, after), parts);
     }
 

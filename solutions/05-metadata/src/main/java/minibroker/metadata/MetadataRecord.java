@@ -65,8 +65,7 @@ public interface MetadataRecord {
 
         @Override
         public MetadataImage applyTo(MetadataImage image) {
-            var topic = image.existing(topicId);
-            return image.withTopic(new Topic(topic.name(), topicId, topic.partitions().plus(partition, this)));
+            return image.withPartition(this);
         }
     }
 

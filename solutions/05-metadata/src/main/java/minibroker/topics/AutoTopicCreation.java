@@ -13,6 +13,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -54,10 +55,14 @@ public final class AutoTopicCreation {
      */
     public Errors begin(String topicName) {
         var isImpossible = creation.whyNoFolder(metadata.image(), topicName).isPresent();
+        var hasRoom = creation.hasRoomForDefaultTopic(metadata.image());
         if (underWay.size() < MOST_UNDER_WAY) {
             begin(new CreatableTopic().setName(topicName).setNumPartitions(-1).setReplicationFactor((short) -1));
         }
-        return isImpossible ? Errors.INVALID_TOPIC_EXCEPTION : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        if (isImpossible) {
+            return Errors.INVALID_TOPIC_EXCEPTION;
+        }
+        return hasRoom ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.POLICY_VIOLATION;
     }
 
     /** The same for a topic with settings of its own, for example {@code __consumer_offsets}. */
@@ -87,7 +92,8 @@ public final class AutoTopicCreation {
     private MetadataChange decide(MetadataImage image, CreatableTopic topic) {
         var records = new ArrayList<MetadataRecord>();
         try {
-            records.addAll(creation.decide(image, topic));
+            records.addAll(Topic.isInternal(topic.name())
+                    ? creation.decideWithoutLimit(image, topic) : creation.decide(image, topic));
         } catch (TopicExistsException e) {
             log.debug("another broker has created topic {} meanwhile", topic.name());
         } catch (ApiException | ConfigException e) {

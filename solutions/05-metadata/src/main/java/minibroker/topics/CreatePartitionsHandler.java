@@ -72,7 +72,7 @@ public final class CreatePartitionsHandler implements ApiHandler {
         var replicas = wanted.assignments() == null
                 ? creation.place(image, additional, topic.replicationFactor())
                 : assigned(image, topic, wanted, additional);
-        return TopicCreation.partitions(image, topic.id(), count, replicas);
+        return creation.limit().checked(image, TopicCreation.partitions(image, topic.id(), count, replicas));
     }
 
     private static List<List<Integer>> assigned(

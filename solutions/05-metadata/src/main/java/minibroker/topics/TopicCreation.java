@@ -48,13 +48,29 @@ public final class TopicCreation {
     private final RandomGenerator random;
     private final ReplicaPlacer placer;
     private final boolean ignoresCase;
+    private final PartitionLimit limit;
 
     /** @param ignoresCase true if the disk takes {@code Readings-0} and {@code readings-0} for the same folder */
-    public TopicCreation(Configuration configuration, RandomGenerator random, ReplicaPlacer placer, boolean ignoresCase) {
+    public TopicCreation(Configuration configuration, RandomGenerator random, ReplicaPlacer placer, boolean ignoresCase,
+            PartitionLimit limit) {
         this.configuration = configuration;
         this.random = random;
         this.placer = placer;
         this.ignoresCase = ignoresCase;
+        this.limit = limit;
+    }
+
+    PartitionLimit limit() {
+        return limit;
+    }
+
+    /** Returns false if the brokers have no room for a topic with the default size, wherever it is placed. */
+    boolean hasRoomForDefaultTopic(MetadataImage image) {
+        var broker = configuration.broker(image);
+        long partitions = broker.get(TopicDefaults.NUM_PARTITIONS);
+        var replicationFactor = Math.min(broker.get(TopicDefaults.DEFAULT_REPLICATION_FACTOR), image.brokers().size());
+        return image.brokers().keySet().stream().mapToLong(id -> Math.min(partitions, limit.room(image, id))).sum()
+                >= partitions * replicationFactor;
     }
 
     /** Returns the replicas of new partitions. Throws an {@link ApiException} if there are too few brokers. */
@@ -70,7 +86,9 @@ public final class TopicCreation {
             throw new PolicyViolationException("Excessively large number of partitions per request.");
         }
         var available = brokers.stream().filter(image::isAvailable).toList();
-        return placer.place(available.size() >= replicationFactor ? available : brokers, partitions, replicationFactor);
+        var withRoom = available.stream().filter(id -> limit.room(image, id) > 0).toList();
+        var candidates = Stream.of(withRoom, available).filter(some -> some.size() >= replicationFactor).findFirst();
+        return placer.place(candidates.orElse(brokers), partitions, replicationFactor);
     }
 
     /** Returns the only entry about a topic in a request, which must not have two. */
@@ -83,6 +101,11 @@ public final class TopicCreation {
 
     /** Returns the records that create the topic. The partitions are last, because their logs need the settings. */
     List<MetadataRecord> decide(MetadataImage image, CreatableTopic wanted) {
+        return limit.checked(image, decideWithoutLimit(image, wanted));
+    }
+
+    /** The same for a coordinator's topic, without which no group or transaction would work. */
+    List<MetadataRecord> decideWithoutLimit(MetadataImage image, CreatableTopic wanted) {
         checkName(image, wanted.name());
         var config = configOf(wanted);
         configuration.checkTopic(image, config);

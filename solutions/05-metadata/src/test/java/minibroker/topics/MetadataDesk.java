@@ -53,8 +53,12 @@ final class MetadataDesk {
     }
 
     MetadataDesk(Map<String, String> properties, boolean ignoresCase) {
+        this(properties, ignoresCase, PartitionLimit.NONE);
+    }
+
+    MetadataDesk(Map<String, String> properties, boolean ignoresCase, PartitionLimit limit) {
         configuration = new Configuration(SELF, TopicSettings.ALL, TopicDefaults.ALL, List.of(), properties);
-        creation = new TopicCreation(configuration, new SplittableRandom(1), MetadataDesk::inTurn, ignoresCase);
+        creation = new TopicCreation(configuration, new SplittableRandom(1), MetadataDesk::inTurn, ignoresCase, limit);
         node = world.addNode("broker");
         node.boot(SimNode::name);
         loop = node.loop();

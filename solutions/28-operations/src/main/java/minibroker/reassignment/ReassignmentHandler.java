@@ -12,6 +12,7 @@ import minibroker.runtime.EventLoop;
 import minibroker.topics.AdminResponse;
 import minibroker.topics.Configuration;
 import minibroker.topics.ManualAssignment;
+import minibroker.topics.PartitionLimit;
 import minibroker.wire.ApiContext;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.acl.AclOperation;
@@ -40,11 +41,13 @@ public final class ReassignmentHandler {
     private final EventLoop loop;
     private final ClusterMetadata metadata;
     private final Configuration configuration;
+    private final PartitionLimit limit;
 
-    public ReassignmentHandler(EventLoop loop, ClusterMetadata metadata, Configuration configuration) {
+    public ReassignmentHandler(EventLoop loop, ClusterMetadata metadata, Configuration configuration, PartitionLimit limit) {
         this.loop = loop;
         this.metadata = metadata;
         this.configuration = configuration;
+        this.limit = limit;
     }
 
     /** Handles AlterPartitionReassignments. The response is sent when the moves have begun, which is long before they end. */
@@ -82,7 +85,7 @@ public final class ReassignmentHandler {
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
                     "The replication factor is changed from " + factor + " to " + target.size());
         }
-        return move.start(target, settings.get(TopicSettings.MIN_INSYNC_REPLICAS));
+        return limit.checked(image, move.start(target, settings.get(TopicSettings.MIN_INSYNC_REPLICAS)));
     }
 
     private static void requireCancellable(PartitionMove move, boolean mayLoseRecords) {

@@ -37,7 +37,7 @@ class LayersCheck {
             "AdminResponse", "AuthorizedOperations", "AutoTopicCreation", "ClusterView", "ConfigAlteration", "ConfigEntries",
             "EpochComparison", "FetchAnnotator", "FetchReader", "FetchResponseBuilder", "FollowerRange", "ManualAssignment",
             "PendingFetch", "ProduceResponder", "QuorumRequests", "ReplicaFetcher", "ReplicaFetchers", "ReplicaPlacer",
-            "StripedReplicaPlacer", "TopicCreation", "CompactedReplicas", "ClassicGroupAdapter",
+            "StripedReplicaPlacer", "TopicCreation", "PartitionLimit", "CompactedReplicas", "ClassicGroupAdapter",
             "FetchSession", "FetchSessions", "FollowerSession",
             "Leaders", "MarkerSender", "MarkerWriter", "ReadCommitted", "TransactionalProduce", "TransactionRecordCodec",
             "Verification", "LeaderThrottle", "GroupRecordCodec", "ClassicMemberMetadata",

@@ -1,0 +1,113 @@
+package minibroker.topics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.metadata.MetadataRecord.RemoveTopicRecord;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.CreatePartitionsRequest;
+import org.apache.kafka.common.requests.CreatePartitionsResponse;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
+import org.apache.kafka.common.requests.CreateTopicsResponse;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The limit on a broker's partitions")
+class PartitionLimitTest {
+    private static final PartitionLimit SIX = PartitionLimit.of(1 << 30, 8);
+
+    private final MetadataDesk desk = new MetadataDesk(Map.of(), false, SIX);
+
+    @Test
+    @DisplayName("comes from the heap or from the open files, whichever allows fewer")
+    void causes() {
+        assertThat(PartitionLimit.of(24 << 20, Long.MAX_VALUE)).isEqualTo(new PartitionLimit(2_048, "a heap of 24 MiB (-Xmx)"));
+        assertThat(PartitionLimit.of(256 << 20, 1_024).maxPerBroker()).isEqualTo(768);
+    }
+
+    @Test
+    @DisplayName("refuses the topic that would exceed it, with the cause, and accepts the others of its request")
+    void create() {
+        var results = create(topic("a", 4), topic("b", 3), topic("c", 2));
+
+        assertThat(results).extracting(result -> Errors.forCode(result.errorCode()))
+                .containsExactly(Errors.NONE, Errors.POLICY_VIOLATION, Errors.NONE);
+        assertThat(results.get(1).errorMessage())
+                .isEqualTo("Broker 1 would have 7 partitions, but a limit of 8 open files (ulimit -n) allows only 6.");
+        assertThat(desk.image().topics()).containsOnlyKeys("a", "c");
+    }
+
+    @Test
+    @DisplayName("has room again when a topic is deleted, or a broker is added")
+    void roomAgain() {
+        desk.commit(new RemoveTopicRecord(create(topic("a", 6)).get(0).topicId()));
+        create(topic("b", 6));
+        desk.addBroker(2);
+        create(topic("c", 5));
+
+        assertThat(desk.image().replicas()).isEqualTo(Map.of(1, 6, 2, 5));
+        assertThat(MetadataImage.of(desk.image().toRecords())).isEqualTo(desk.image());
+    }
+
+    @Test
+    @DisplayName("refuses further partitions of a topic")
+    void grow() {
+        create(topic("a", 4));
+        var request = new CreatePartitionsRequestData().setTimeoutMs(1_000);
+        request.topics().add(new CreatePartitionsTopic().setName("a").setCount(7).setAssignments(null));
+
+        CreatePartitionsResponse response = desk.ask(new CreatePartitionsHandler(desk.loop, desk.metadata, desk.creation),
+                new CreatePartitionsRequest.Builder(request));
+
+        assertThat(response.errorCounts()).containsOnlyKeys(Errors.POLICY_VIOLATION);
+        assertThat(desk.image().replicas()).isEqualTo(Map.of(1, 4));
+    }
+
+    @Test
+    @DisplayName("refuses automatic creation, except of a coordinator's topic")
+    void automatic() {
+        var creation = new AutoTopicCreation(desk.metadata, desk.creation);
+        create(topic("a", 6));
+
+        assertThat(creation.begin("b")).isEqualTo(Errors.POLICY_VIOLATION);
+        creation.begin(topic(Topic.GROUP_METADATA_TOPIC_NAME, 50));
+        desk.journal.commit();
+
+        assertThat(desk.image().topics()).containsOnlyKeys("a", Topic.GROUP_METADATA_TOPIC_NAME);
+    }
+
+    @Test
+    @DisplayName("lets a full broker keep a moving replica, but gives it no further one")
+    void moves() {
+        var own = create(topic("a", 6)).get(0).topicId();
+        desk.addBroker(2);
+        var other = create(topic("b", 1)).get(0).topicId();
+
+        var away = List.of(new PartitionRecord(own, 0, List.of(2, 1), List.of(1), 1, 0, 1));
+        var here = List.of(new PartitionRecord(other, 0, List.of(1, 2), List.of(2), 2, 0, 1));
+        assertThat(SIX.checked(desk.image(), away)).isEqualTo(away);
+        assertThatThrownBy(() -> SIX.checked(desk.image(), here)).hasMessageStartingWith("Broker 1 would have 7 partitions");
+    }
+
+    private static CreatableTopic topic(String name, int partitions) {
+        return new CreatableTopic().setName(name).setNumPartitions(partitions).setReplicationFactor((short) 1);
+    }
+
+    private List<CreatableTopicResult> create(CreatableTopic... topics) {
+        var request = new CreateTopicsRequestData().setTimeoutMs(1_000);
+        request.topics().addAll(List.of(topics));
+        CreateTopicsResponse response = desk.ask(new CreateTopicsHandler(desk.loop, desk.metadata, desk.configuration,
+                desk.creation), new CreateTopicsRequest.Builder(request));
+        return List.copyOf(response.data().topics());
+    }
+}
