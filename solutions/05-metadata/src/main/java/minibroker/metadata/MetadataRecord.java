@@ -6,6 +6,7 @@ import java.util.Objects;
 import minibroker.metadata.MetadataImage.Broker;
 import minibroker.metadata.MetadataImage.Resource;
 import minibroker.metadata.MetadataImage.Topic;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.common.Uuid;
 import org.pcollections.TreePMap;
 
@@ -80,7 +81,7 @@ public interface MetadataRecord {
     /** One setting of a topic, a broker or a group; a null value resets it to its default. */
     record ConfigRecord(ResourceKind kind, String resourceName, String name, String value) implements MetadataRecord {
         public ConfigRecord {
-            Objects.requireNonNull(resourceName);
+            resourceName = StorableTexts.shortened(Objects.requireNonNull(resourceName));
             Objects.requireNonNull(name);
         }
 

@@ -13,6 +13,7 @@ import minibroker.metadata.MetadataRecord.ConfigRecord;
 import minibroker.metadata.MetadataRecord.ResourceKind;
 import minibroker.runtime.Setting;
 import minibroker.runtime.Settings;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -143,7 +144,11 @@ final class ConfigAlteration {
         } else {
             list.removeAll(partsOf(change.value()));
         }
-        return String.join(",", list);
+        var value = String.join(",", list);
+        if (operation == OpType.APPEND && !StorableTexts.fits(value)) {
+            throw invalid("The value of %s would take more than %d bytes.".formatted(change.name(), StorableTexts.MAX_BYTES));
+        }
+        return value;
     }
 
     private static List<String> partsOf(String listOrNull) {

@@ -8,6 +8,7 @@ import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.ResourceKind;
 import minibroker.runtime.Setting;
 import minibroker.topics.ConfigValue.Origin;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
@@ -100,7 +101,7 @@ final class ConfigEntries {
         var secret = setting.type().isSensitive();
         var entry = new DescribeConfigsResourceResult()
                 .setName(setting.name())
-                .setValue(secret ? null : values.get(0).effective())
+                .setValue(secret ? null : StorableTexts.shortened(values.get(0).effective()))
                 .setReadOnly(readOnly)
                 .setConfigSource(values.get(0).origin().source())
                 .setIsSensitive(secret)
@@ -108,7 +109,7 @@ final class ConfigEntries {
                 .setDocumentation(setting.documentation());
         values.stream().filter(value -> value.text() != null).forEach(value -> entry.synonyms().add(new DescribeConfigsSynonym()
                 .setName(value.name())
-                .setValue(secret ? null : value.text())
+                .setValue(secret ? null : StorableTexts.shortened(value.text()))
                 .setSource(value.origin().source())));
         return entry;
     }

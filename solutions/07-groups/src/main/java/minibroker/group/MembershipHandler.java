@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import minibroker.group.CoordinatedGroup.Leaving;
 import minibroker.group.GroupEffect.Answer;
 import minibroker.group.GroupMetadata.State;
@@ -14,6 +15,7 @@ import minibroker.runtime.Settings;
 import minibroker.wire.ApiContext;
 import minibroker.wire.Responder;
 import minibroker.wire.StorableTexts;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.HeartbeatResponseData;
@@ -24,6 +26,7 @@ import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.SchemaException;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.HeartbeatResponse;
@@ -94,8 +97,25 @@ public final class MembershipHandler {
         if (request.protocols().stream().anyMatch(protocol -> protocol.metadata().length > MAX_METADATA_BYTES)) {
             return Errors.MESSAGE_TOO_LARGE;
         }
+        if (request.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE)
+                && !request.protocols().stream().allMatch(protocol -> textsFit(protocol.metadata()))) {
+            return Errors.INVALID_REQUEST;
+        }
         var supportsNothing = request.protocolType().isEmpty() || request.protocols().isEmpty();
         return supportsNothing ? Errors.INCONSISTENT_GROUP_PROTOCOL : Errors.NONE;
+    }
+
+    /** The texts in a subscription are stored one by one if the group changes to the newer protocol. */
+    private static boolean textsFit(byte[] subscription) {
+        if (subscription.length <= StorableTexts.ALWAYS_FITS) {
+            return true;
+        }
+        try {
+            var read = ConsumerProtocol.deserializeSubscription(ByteBuffer.wrap(subscription));
+            return Stream.concat(read.topics().stream(), read.rackId().stream()).allMatch(StorableTexts::fits);
+        } catch (SchemaException e) {
+            return true;                                        // a group with such a member stays classic
+        }
     }
 
     /** Returns whether a new member's id fits into a record. It's longer than the client id or instance id that it begins with. */

@@ -1,6 +1,7 @@
 package minibroker.security;
 
 import java.util.Comparator;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
@@ -25,6 +26,12 @@ public record Acl(ResourceType resourceType, PatternType patternType, String nam
     private static final Comparator<Acl> ORDER = Comparator.comparing(Acl::resourceType).thenComparing(Acl::patternType)
             .thenComparing(Acl::name).thenComparing(Acl::user).thenComparing(Acl::host).thenComparing(Acl::operation)
             .thenComparing(Acl::permission);
+
+    public Acl {
+        name = StorableTexts.shortened(name);
+        user = StorableTexts.shortened(user);
+        host = StorableTexts.shortened(host);
+    }
 
     /** Returns true if this rule is about clients at that IP address. */
     public boolean coversHost(String address) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
+import minibroker.wire.StorableTexts;
 import org.pcollections.TreePMap;
 
 /**
@@ -35,8 +36,8 @@ public record Quotas(TreePMap<Entity, TreePMap<String, Long>> rates) implements 
                 .thenComparing(Entity::clientScope).thenComparing(Entity::clientId);
 
         public Entity {
-            user = userScope == Scope.NAMED ? user : "";
-            clientId = clientScope == Scope.NAMED ? clientId : "";
+            user = userScope == Scope.NAMED ? StorableTexts.shortened(user) : "";
+            clientId = clientScope == Scope.NAMED ? StorableTexts.shortened(clientId) : "";
         }
 
         @Override

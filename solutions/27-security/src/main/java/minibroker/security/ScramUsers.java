@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
+import minibroker.wire.StorableTexts;
 import org.pcollections.TreePMap;
 
 /**
@@ -21,6 +22,10 @@ public record ScramUsers(TreePMap<String, TreePMap<String, Credential>> byMechan
     /** A user has a password. It cannot be computed from these values (RFC 5802, section 3), which are in Base64. */
     public record Credential(String user, String mechanism, int iterations, String salt, String storedKey, String serverKey)
             implements MetadataRecord {
+        public Credential {
+            user = StorableTexts.shortened(user);
+        }
+
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             var users = in(image);
@@ -38,7 +43,7 @@ public record ScramUsers(TreePMap<String, TreePMap<String, Credential>> byMechan
         @Override
         public MetadataImage applyTo(MetadataImage image) {
             var users = in(image);
-            return image.withPart(users.with(mechanism, users.of(mechanism).minus(user)));
+            return image.withPart(users.with(mechanism, users.of(mechanism).minus(StorableTexts.shortened(user))));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import minibroker.group.GroupMember;
 import minibroker.metadata.MetadataImage;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
@@ -27,8 +28,10 @@ record ClassicMemberMetadata(int sessionTimeoutMs, Map<String, ByteBuffer> proto
     static Member memberOf(GroupMember classic) {
         var terms = new ClassicMemberMetadata(classic.sessionTimeoutMs(), classic.protocols());
         var subscription = terms.subscription();
-        return new Member(classic.groupInstanceId(), subscription.rackId().orElse(null), classic.clientId(), classic.clientHost(),
-                Member.sorted(subscription.topics().stream()), "", classic.rebalanceTimeoutMs(), null, terms);
+        var rack = StorableTexts.shortened(subscription.rackId().orElse(null));
+        var topics = Member.sorted(subscription.topics().stream().map(StorableTexts::shortened));
+        return new Member(classic.groupInstanceId(), rack, classic.clientId(), classic.clientHost(), topics, "",
+                classic.rebalanceTimeoutMs(), null, terms);
     }
 
     /** Returns the name of its preferred assignor. The member is told that the group uses it, although nobody runs it. */

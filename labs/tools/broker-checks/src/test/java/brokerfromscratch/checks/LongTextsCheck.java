@@ -12,11 +12,28 @@ import brokerfromscratch.testkit.RawConnection;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntityData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData.OpData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -32,6 +49,9 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.ListGroupsResponse;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -82,6 +102,8 @@ class LongTextsCheck {
                 new Request("client id", BAD, 0, join("new", "range")),
                 new Request("a client id that makes the member id too long", LONGEST, 0, join("new", "range")),
                 new Request("an instance id that does", "c", 9, join("new", "range").setGroupInstanceId(LONGEST)),
+                new Request("a topic in its subscription", "c", 0, subscribing(BAD, null)),
+                new Request("the rack in its subscription", "c", 0, subscribing("readings", BAD)),
                 new Request("client id", BAD, 1, heartbeat("new")), new Request("rack", "c", 1, heartbeat("new").setRackId(BAD)),
                 new Request("client id", BAD, 1, new ShareGroupHeartbeatRequestData().setGroupId("new").setMemberId("m")
                         .setSubscribedTopicNames(List.of(READINGS.topic()))));
@@ -110,6 +132,31 @@ class LongTextsCheck {
     @DisplayName("succeeds if the text fits")
     void accepted(Request request) throws IOException {
         assertThat(TransactionRequests.errorOf(ask(groups, request))).isEqualTo(Errors.NONE);
+    }
+
+    static Stream<Request> adminRequests() {
+        var user = new ScramCredentialUpsertion().setName(BAD).setMechanism((byte) 1).setIterations(4096)
+                .setSalt(new byte[16]).setSaltedPassword(new byte[32]);
+        var quota = new EntryData().setEntity(List.of(new EntityData().setEntityType("user").setEntityName(BAD)))
+                .setOps(List.of(new OpData().setKey("producer_byte_rate").setValue(1_000)));
+        var group = new AlterConfigsResource().setResourceType(ConfigResource.Type.GROUP.id()).setResourceName(BAD);
+        group.configs().add(new AlterableConfig().setName("consumer.session.timeout.ms").setValue("50000"));
+        var setting = new IncrementalAlterConfigsRequestData();
+        setting.resources().add(group);
+        var acl = new AclCreation().setResourceType(ResourceType.GROUP.code()).setResourceName(BAD).setPrincipal("User:a")
+                .setHost("*").setResourcePatternType(PatternType.LITERAL.code()).setOperation(AclOperation.READ.code())
+                .setPermissionType(AclPermissionType.ALLOW.code());
+        return Stream.of(new Request("user", "c", 0, new AlterUserScramCredentialsRequestData().setUpsertions(List.of(user))),
+                new Request("user", "c", 0, new AlterClientQuotasRequestData().setEntries(List.of(quota))),
+                new Request("group id", "c", 0, setting),
+                new Request("group id", "c", 1, new CreateAclsRequestData().setCreations(List.of(acl))));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("adminRequests")
+    @DisplayName("is refused if a listing couldn't show that text")
+    void unlistable(Request request) throws IOException {
+        assertThat(ask(1, request).errorCounts()).containsOnlyKeys(Errors.INVALID_REQUEST);
     }
 
     @Test
@@ -161,6 +208,13 @@ class LongTextsCheck {
     private static JoinGroupRequestData join(String groupId, String protocol) {
         var request = new JoinGroupRequestData().setGroupId(groupId).setProtocolType("consumer").setSessionTimeoutMs(600_000);
         request.protocols().add(new JoinGroupRequestProtocol().setName(protocol));
+        return request;
+    }
+
+    private static JoinGroupRequestData subscribing(String topic, String rackOrNull) {
+        var request = join("new", "range");
+        request.protocols().find("range").setMetadata(Utils.toArray(ConsumerProtocol.serializeSubscription(
+                new Subscription(List.of(topic), null, List.of(), -1, Optional.ofNullable(rackOrNull)))));
         return request;
     }
 
