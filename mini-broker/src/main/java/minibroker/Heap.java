@@ -17,10 +17,15 @@ final class Heap {
         return Runtime.getRuntime().maxMemory() / 8;
     }
 
-    /** Returns how many partitions fit into this process. Windows has no limit on open files that a broker could reach. */
+    /** Returns how many partitions fit into this process. */
     static PartitionLimit partitionLimit() {
+        return new PartitionLimit(Runtime.getRuntime().maxMemory(), Heap::maxOpenFiles);
+    }
+
+    /** Windows has no limit that a broker could reach. Elsewhere, a negative number means the same. */
+    private static long maxOpenFiles() {
         var files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-                ? unix.getMaxFileDescriptorCount() : -1;        // "unlimited" is negative, too
-        return PartitionLimit.of(Runtime.getRuntime().maxMemory(), files > 0 ? files : Long.MAX_VALUE);
+                ? unix.getMaxFileDescriptorCount() : -1;
+        return files > 0 ? files : Long.MAX_VALUE;
     }
 }

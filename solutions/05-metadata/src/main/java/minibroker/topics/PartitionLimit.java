@@ -2,6 +2,7 @@ package minibroker.topics;
 
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
@@ -13,22 +14,12 @@ import org.apache.kafka.common.errors.PolicyViolationException;
  *
  * <p>The broker that decides about a request knows only its own heap and files, and assumes that the others have the same.
  *
- * @param cause says where the limit comes from, and how to raise it
+ * @param maxOpenFiles is not asked while a broker has few partitions, because that would slow down its start
  */
-public record PartitionLimit(long maxPerBroker, String cause) {
-    public static final PartitionLimit NONE = new PartitionLimit(Integer.MAX_VALUE, "no limit");
-
+public record PartitionLimit(long heapBytes, LongSupplier maxOpenFiles) {
     /** Twice what a partition takes, because the broker needs memory for its clients, too. */
     private static final int HEAP_BYTES_PER_PARTITION = 12 << 10;
-
-    /** Returns the lower of two limits. A quarter of the files is left for connections and for further segments. */
-    public static PartitionLimit of(long heapBytes, long maxOpenFiles) {
-        var byHeap = heapBytes / HEAP_BYTES_PER_PARTITION;
-        var byFiles = maxOpenFiles / 4 * 3;
-        return byHeap <= byFiles
-                ? new PartitionLimit(byHeap, "a heap of " + (heapBytes >> 20) + " MiB (-Xmx)")
-                : new PartitionLimit(byFiles, "a limit of " + maxOpenFiles + " open files (ulimit -n)");
-    }
+    private static final int ALWAYS_FIT = 20;
 
     /**
      * Returns the records, or throws a {@link PolicyViolationException} if they add replicas to a broker that has no room for
@@ -44,16 +35,32 @@ public record PartitionLimit(long maxPerBroker, String cause) {
             }
         }
         added.forEach((id, count) -> {
-            if (count > room(image, id)) {
-                throw new PolicyViolationException("Broker %d would have %d partitions, but %s allows only %d."
-                        .formatted(id, image.replicas().getOrDefault(id, 0) + count, cause, maxPerBroker));
+            if (count > room(image, id, count)) {
+                throw new PolicyViolationException("Broker %d would have %d partitions, but %s."
+                        .formatted(id, image.replicas().getOrDefault(id, 0) + count, cause()));
             }
         });
         return records;
     }
 
-    /** Returns how many more partitions a broker may get. */
-    long room(MetadataImage image, int brokerId) {
-        return Math.max(0, maxPerBroker - image.replicas().getOrDefault(brokerId, 0));
+    /** Returns how many of the wanted further partitions a broker may get. */
+    long room(MetadataImage image, int brokerId, long wanted) {
+        var present = image.replicas().getOrDefault(brokerId, 0);
+        return present + wanted <= ALWAYS_FIT ? wanted : Math.min(wanted, Math.max(0, Math.min(byHeap(), byFiles()) - present));
+    }
+
+    private long byHeap() {
+        return heapBytes / HEAP_BYTES_PER_PARTITION;
+    }
+
+    /** A quarter of the files is left for connections and for further segments. */
+    private long byFiles() {
+        return maxOpenFiles.getAsLong() / 4 * 3;
+    }
+
+    private String cause() {
+        return byHeap() <= byFiles()
+                ? "a heap of %d MiB (-Xmx) allows only %d".formatted(heapBytes >> 20, byHeap())
+                : "a limit of %d open files (ulimit -n) allows only %d".formatted(maxOpenFiles.getAsLong(), byFiles());
     }
 }

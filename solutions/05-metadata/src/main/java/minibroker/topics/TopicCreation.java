@@ -69,7 +69,7 @@ public final class TopicCreation {
         var broker = configuration.broker(image);
         long partitions = broker.get(TopicDefaults.NUM_PARTITIONS);
         var replicationFactor = Math.min(broker.get(TopicDefaults.DEFAULT_REPLICATION_FACTOR), image.brokers().size());
-        return image.brokers().keySet().stream().mapToLong(id -> Math.min(partitions, limit.room(image, id))).sum()
+        return image.brokers().keySet().stream().mapToLong(id -> limit.room(image, id, partitions)).sum()
                 >= partitions * replicationFactor;
     }
 
@@ -86,7 +86,7 @@ public final class TopicCreation {
             throw new PolicyViolationException("Excessively large number of partitions per request.");
         }
         var available = brokers.stream().filter(image::isAvailable).toList();
-        var withRoom = available.stream().filter(id -> limit.room(image, id) > 0).toList();
+        var withRoom = available.stream().filter(id -> limit.room(image, id, 1) > 0).toList();
         var candidates = Stream.of(withRoom, available).filter(some -> some.size() >= replicationFactor).findFirst();
         return placer.place(candidates.orElse(brokers), partitions, replicationFactor);
     }

@@ -53,7 +53,7 @@ final class MetadataDesk {
     }
 
     MetadataDesk(Map<String, String> properties, boolean ignoresCase) {
-        this(properties, ignoresCase, PartitionLimit.NONE);
+        this(properties, ignoresCase, new PartitionLimit(Long.MAX_VALUE, () -> Long.MAX_VALUE));
     }
 
     MetadataDesk(Map<String, String> properties, boolean ignoresCase, PartitionLimit limit) {

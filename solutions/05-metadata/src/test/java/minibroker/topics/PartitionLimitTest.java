@@ -24,60 +24,60 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The limit on a broker's partitions")
 class PartitionLimitTest {
-    private static final PartitionLimit SIX = PartitionLimit.of(1 << 30, 8);
+    private static final PartitionLimit SIXTY = new PartitionLimit(1 << 30, () -> 80);
 
-    private final MetadataDesk desk = new MetadataDesk(Map.of(), false, SIX);
+    private final MetadataDesk desk = new MetadataDesk(Map.of(), false, SIXTY);
 
     @Test
     @DisplayName("comes from the heap or from the open files, whichever allows fewer")
     void causes() {
-        assertThat(PartitionLimit.of(24 << 20, Long.MAX_VALUE)).isEqualTo(new PartitionLimit(2_048, "a heap of 24 MiB (-Xmx)"));
-        assertThat(PartitionLimit.of(256 << 20, 1_024).maxPerBroker()).isEqualTo(768);
+        assertThat(new PartitionLimit(24 << 20, () -> Long.MAX_VALUE).room(MetadataImage.EMPTY, 1, 9_999)).isEqualTo(2_048);
+        assertThat(new PartitionLimit(256 << 20, () -> 1_024).room(MetadataImage.EMPTY, 1, 9_999)).isEqualTo(768);
     }
 
     @Test
     @DisplayName("refuses the topic that would exceed it, with the cause, and accepts the others of its request")
     void create() {
-        var results = create(topic("a", 4), topic("b", 3), topic("c", 2));
+        var results = create(topic("a", 40), topic("b", 30), topic("c", 20));
 
         assertThat(results).extracting(result -> Errors.forCode(result.errorCode()))
                 .containsExactly(Errors.NONE, Errors.POLICY_VIOLATION, Errors.NONE);
         assertThat(results.get(1).errorMessage())
-                .isEqualTo("Broker 1 would have 7 partitions, but a limit of 8 open files (ulimit -n) allows only 6.");
+                .isEqualTo("Broker 1 would have 70 partitions, but a limit of 80 open files (ulimit -n) allows only 60.");
         assertThat(desk.image().topics()).containsOnlyKeys("a", "c");
     }
 
     @Test
     @DisplayName("has room again when a topic is deleted, or a broker is added")
     void roomAgain() {
-        desk.commit(new RemoveTopicRecord(create(topic("a", 6)).get(0).topicId()));
-        create(topic("b", 6));
+        desk.commit(new RemoveTopicRecord(create(topic("a", 60)).get(0).topicId()));
+        create(topic("b", 60));
         desk.addBroker(2);
-        create(topic("c", 5));
+        create(topic("c", 50));
 
-        assertThat(desk.image().replicas()).isEqualTo(Map.of(1, 6, 2, 5));
+        assertThat(desk.image().replicas()).isEqualTo(Map.of(1, 60, 2, 50));
         assertThat(MetadataImage.of(desk.image().toRecords())).isEqualTo(desk.image());
     }
 
     @Test
     @DisplayName("refuses further partitions of a topic")
     void grow() {
-        create(topic("a", 4));
+        create(topic("a", 40));
         var request = new CreatePartitionsRequestData().setTimeoutMs(1_000);
-        request.topics().add(new CreatePartitionsTopic().setName("a").setCount(7).setAssignments(null));
+        request.topics().add(new CreatePartitionsTopic().setName("a").setCount(61).setAssignments(null));
 
         CreatePartitionsResponse response = desk.ask(new CreatePartitionsHandler(desk.loop, desk.metadata, desk.creation),
                 new CreatePartitionsRequest.Builder(request));
 
         assertThat(response.errorCounts()).containsOnlyKeys(Errors.POLICY_VIOLATION);
-        assertThat(desk.image().replicas()).isEqualTo(Map.of(1, 4));
+        assertThat(desk.image().replicas()).isEqualTo(Map.of(1, 40));
     }
 
     @Test
     @DisplayName("refuses automatic creation, except of a coordinator's topic")
     void automatic() {
         var creation = new AutoTopicCreation(desk.metadata, desk.creation);
-        create(topic("a", 6));
+        create(topic("a", 60));
 
         assertThat(creation.begin("b")).isEqualTo(Errors.POLICY_VIOLATION);
         creation.begin(topic(Topic.GROUP_METADATA_TOPIC_NAME, 50));
@@ -89,14 +89,14 @@ class PartitionLimitTest {
     @Test
     @DisplayName("lets a full broker keep a moving replica, but gives it no further one")
     void moves() {
-        var own = create(topic("a", 6)).get(0).topicId();
+        var own = create(topic("a", 60)).get(0).topicId();
         desk.addBroker(2);
-        var other = create(topic("b", 1)).get(0).topicId();
+        var other = create(topic("b", 10)).get(0).topicId();
 
         var away = List.of(new PartitionRecord(own, 0, List.of(2, 1), List.of(1), 1, 0, 1));
         var here = List.of(new PartitionRecord(other, 0, List.of(1, 2), List.of(2), 2, 0, 1));
-        assertThat(SIX.checked(desk.image(), away)).isEqualTo(away);
-        assertThatThrownBy(() -> SIX.checked(desk.image(), here)).hasMessageStartingWith("Broker 1 would have 7 partitions");
+        assertThat(SIXTY.checked(desk.image(), away)).isEqualTo(away);
+        assertThatThrownBy(() -> SIXTY.checked(desk.image(), here)).hasMessageStartingWith("Broker 1 would have 61 partitions");
     }
 
     private static CreatableTopic topic(String name, int partitions) {
