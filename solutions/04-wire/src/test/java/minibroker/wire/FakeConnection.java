@@ -20,6 +20,7 @@ final class FakeConnection implements Connection {
     final List<ByteBuffer> sent = new ArrayList<>();
     String closedBecause;
     int resumed;
+    boolean isReadingPaused;
 
     /** The frame that a client would send for {@code body}. */
     static ByteBuffer request(ApiKeys api, int version, int correlationId, ApiMessage body) {
@@ -28,6 +29,11 @@ final class FakeConnection implements Connection {
         var headerBytes = MessageUtil.toByteBufferAccessor(header, api.requestHeaderVersion((short) version)).buffer();
         var bodyBytes = MessageUtil.toByteBufferAccessor(body, (short) version).buffer();
         return ByteBuffer.allocate(headerBytes.remaining() + bodyBytes.remaining()).put(headerBytes).put(bodyBytes).flip();
+    }
+
+    @Override
+    public void pauseReading() {
+        isReadingPaused = true;
     }
 
     @Override

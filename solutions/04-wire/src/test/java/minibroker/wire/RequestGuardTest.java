@@ -103,6 +103,14 @@ class RequestGuardTest {
     }
 
     @Test
+    @DisplayName("doesn't end with its connection if it is an unfinished Produce with acks=0")
+    void produceWithoutAcks() {
+        receive(new ProduceRequestData().setAcks((short) 0), (context, body, reply) -> reply.whenGone(() -> {}));
+
+        assertThat(connection.isReadingPaused).isTrue();
+    }
+
+    @Test
     @DisplayName("gets an error response if it is a Produce that meets a bug, because a retry would meet it again")
     void produceWithABug() {
         var request = new ProduceRequestData().setAcks((short) -1);

@@ -143,6 +143,15 @@ class ConfigsTest {
         assertThat(desk.image().topicConfig("readings")).isEqualTo(Map.of("cleanup.policy", "compact"));
     }
 
+    @Test
+    @DisplayName("a list does not grow beyond what a response can show")
+    void longList() {
+        var list = "1".repeat(32_767);
+
+        assertRefused(alter(Type.TOPIC, "readings", OpType.APPEND, "cleanup.policy", list), Errors.INVALID_REQUEST,
+                "The value of cleanup.policy would take more than 32767 bytes.");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             readings | SET      | retention.ms | x | INVALID_CONFIG             | Invalid value x for configuration retention.ms: Not a number of type LONG

@@ -13,7 +13,6 @@ import minibroker.log.LogSettings;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.TopicRecord;
-import minibroker.record.BatchBuilder;
 import minibroker.runtime.Pacer;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
@@ -23,12 +22,14 @@ import minibroker.wire.testkit.CapturedResponse;
 import minibroker.wire.testkit.TestApiContext;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +92,17 @@ class WideTopicTest {
     }
 
     @Test
+    @DisplayName("a Produce request with compressed batches takes several turns even with acks=0, because each can take long")
+    void compressed() {
+        produce(0, new WatchedResponder(reply, (response, send) -> {}), Compression.lz4().build());
+        assertThat(records()).isEqualTo(Pacer.MAX_STEPS);
+
+        laterTurns();
+
+        assertThat(records()).isEqualTo(all.size());
+    }
+
+    @Test
     @DisplayName("a deletion takes several turns, and a replica that returns meanwhile gets a new log")
     void deletion() {
         produce(1, reply);
@@ -107,10 +119,14 @@ class WideTopicTest {
     }
 
     private void produce(int acks, Responder client) {
+        produce(acks, client, Compression.NONE);
+    }
+
+    private void produce(int acks, Responder client, Compression codec) {
         var data = new ProduceRequestData().setAcks((short) acks);
         data.topicData().add(new TopicProduceData().setName("readings").setPartitionData(all.stream()
                 .map(each -> new PartitionProduceData().setIndex(each.partition()).setRecords(
-                        MemoryRecords.readableRecords(BatchBuilder.startingAt(0).append(1, null, new byte[9]).build())))
+                        MemoryRecords.withRecords(codec, new SimpleRecord(1, new byte[9]))))
                 .toList()));
         new ProduceHandler(() -> image, new LeaderAppend(node.env().clock(), partitions, AppendGate.OPEN, AckGate.AT_ONCE))
                 .handle(TestApiContext.of(ApiKeys.PRODUCE, VERSION), new ProduceRequest(data, VERSION), client, logs::newPacer);

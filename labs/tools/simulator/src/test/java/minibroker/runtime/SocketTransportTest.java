@@ -95,6 +95,42 @@ class SocketTransportTest extends TransportContract {
     }
 
     @Test
+    @DisplayName("delivers the remaining frames of a peer that has left, if the handler has paused reading")
+    void pausedReading() throws IOException {
+        server.resumesAtOnce = false;
+        peer().getOutputStream().write(frames("one", "two"));
+        turnUntil(() -> server.frames.size() == 1);
+        server.connection.pauseReading();
+
+        peer.close();
+        letPass();
+        assertThat(server.closed).isEmpty();
+
+        server.resumesAtOnce = true;
+        server.connection.resume();
+        turnUntil(() -> !server.closed.isEmpty());
+        assertThat(server.frames).containsExactly("one", "two");
+    }
+
+    @Test
+    @DisplayName("lets the other connections have their turn after a frame that has taken long")
+    void slowFrames() throws IOException {
+        var time = new AdvancedClock();
+        var handled = new ArrayList<String>();
+        FrameHandler slow = (connection, frame) -> {
+            handled.add(text(frame));
+            time.advanceSeconds(1);
+            connection.resume();
+        };
+        try (var busy = new SocketTransport(time); var client = connectedTo(busy, slow)) {
+            client.getOutputStream().write(frames("1", "2", "3", "4"));
+            turnUntil(busy, () -> !handled.isEmpty());
+            assertThat(handled).hasSizeLessThan(3);
+            turnUntil(busy, () -> handled.size() == 4);
+        }
+    }
+
+    @Test
     @DisplayName("closes a connection that announces a frame that is negative or too large, and says the length")
     void refusesImpossibleLengths() throws IOException {
         peer().getOutputStream().write(ByteBuffer.allocate(4).putInt(-1).array());
