@@ -129,7 +129,8 @@ final class ClientRequests {
     RequestTable table() {
         var placer = new RackAwarePlacer(new StripedReplicaPlacer(env.random()), metadata::image);
         var creation = new TopicCreation(config.configuration(), env.random(), placer,
-                partitions.logs().directories().stream().anyMatch(LogDirectory::ignoresCase), Heap.partitionLimit());
+                partitions.logs().directories().stream().anyMatch(LogDirectory::ignoresCase),
+                Heap.partitionLimit(env.storage()));
         var autoCreation = new AutoTopicCreation(metadata, creation, Map.of(
                 OffsetSettings.TOPIC, "offsets.topic.replication.factor",
                 TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));

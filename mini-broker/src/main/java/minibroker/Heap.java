@@ -1,7 +1,6 @@
 package minibroker;
 
-import com.sun.management.UnixOperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
+import minibroker.runtime.Storage;
 import minibroker.topics.PartitionLimit;
 
 /** Divides the heap among the layers. */
@@ -18,14 +17,7 @@ final class Heap {
     }
 
     /** Returns how many partitions fit into this process. */
-    static PartitionLimit partitionLimit() {
-        return new PartitionLimit(Runtime.getRuntime().maxMemory(), Heap::maxOpenFiles);
-    }
-
-    /** Windows has no limit that a broker could reach. Elsewhere, a negative number means the same. */
-    private static long maxOpenFiles() {
-        var files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-                ? unix.getMaxFileDescriptorCount() : -1;
-        return files > 0 ? files : Long.MAX_VALUE;
+    static PartitionLimit partitionLimit(Storage storage) {
+        return new PartitionLimit(Runtime.getRuntime().maxMemory(), storage::maxOpenFiles);
     }
 }

@@ -17,7 +17,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 record ReplicaMoves(BrokerContext context, ClusterMetadata metadata) {
 
     void putRequests(RequestTable table) {
-        var handler = new ReassignmentHandler(context.loop(), metadata, context.config().configuration(), Heap.partitionLimit());
+        var handler = new ReassignmentHandler(context.loop(), metadata, context.config().configuration(),
+                Heap.partitionLimit(context.env().storage()));
         table.put(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, handler::alter)
                 .put(ApiKeys.LIST_PARTITION_REASSIGNMENTS, handler::list);
     }

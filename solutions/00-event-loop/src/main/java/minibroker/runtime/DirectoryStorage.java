@@ -1,7 +1,9 @@
 package minibroker.runtime;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -186,6 +188,14 @@ public final class DirectoryStorage implements Storage {
     @Override
     public long usableBytes() throws IOException {
         return Files.getFileStore(root).getUsableSpace();
+    }
+
+    /** Windows has no limit that a broker could reach. Elsewhere, a negative number means the same. */
+    @Override
+    public long maxOpenFiles() {
+        var files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount() : -1;
+        return files > 0 ? files : Long.MAX_VALUE;
     }
 
     @Override

@@ -60,6 +60,11 @@ public interface Storage {
     /** The bytes on the volume that are free for this process. */
     long usableBytes() throws IOException;
 
+    /** How many files and connections this process may have open. The first call can take some 30 ms. */
+    default long maxOpenFiles() {
+        return Long.MAX_VALUE;
+    }
+
     /** The directory's absolute path as it was configured, or the name of a simulated disk. */
     String location();
 
