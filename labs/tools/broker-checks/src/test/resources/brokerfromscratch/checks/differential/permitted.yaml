@@ -90,8 +90,6 @@
   reason: Of two mistakes, each side names one; which one is not promised.
   ends: true
   rare: true
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '-1', ours: '\d+', when: '"codec":"[a-z0-9]*"[^}]*"broken"', reason: 'A producer lies inside a compressed block. We do not open it (DIFFERENCES.md); Kafka opens all.', ends: true}
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '-1|2|87|42|76|32', ours: '0', when: '"codec":"[a-z0-9]*"[^}]*"broken"', reason: 'A producer lies inside a compressed block. We do not open it (DIFFERENCES.md); Kafka opens all.', ends: true}
 
 - apis: [PRODUCE]
   path: body.responses[*].partitionResponses[*].errorCode
@@ -103,11 +101,8 @@
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '-1', ours: '\d+', when: '"broken":\[[^]]*"(codec [57]|magic|length)', reason: 'Kafka reads the heads of all batches first, and if one has an unknown codec or magic or an impossible length it refuses the request whole, codecs with UNKNOWN_SERVER_ERROR. We refuse that partition alone.', ends: true, rare: true}
 - {apis: [PRODUCE], path: outcome, kafka: '"(closed|silence)"', ours: '"(closed|silence)"', when: '"acks":0.*("broken"|"transactional"|"epoch":-)', reason: 'With acks=0, whether a batch was refused shows only in whether the connection is closed: see the entries about broken and transactional batches, and negative epochs.', ends: true, rare: true}
 
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '-1|87|2', ours: '0', when: '"broken":\[[^]]*"says ', reason: 'A batch lies about its codec. We do not open what says that it is compressed (DIFFERENCES.md); Kafka opens all.', ends: true, rare: true}
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '-1', ours: '\d+', when: '"broken":\[[^]]*"says ', reason: 'A batch lies about its codec. We do not open what says that it is compressed (DIFFERENCES.md); Kafka opens all.', ends: true, rare: true}
-
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '0', ours: '87|32', when: '"broken":\[[^]]*"(garbage behind|log append time|offset delta|bytes behind|record attributes|headers|max timestamp|last offset|count|record length|key length|value length|delete horizon|unused|leader epoch|base offset)', reason: 'Uncompressed batches are looked at more strictly than by Kafka, which mends them (DIFFERENCES.md).', ends: true, rare: true}
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '\d+', ours: '-1', when: '"broken":\[[^]]*"(garbage behind|log append time|offset delta|bytes behind|record attributes|headers|max timestamp|last offset|count|record length|key length|value length|delete horizon|unused|leader epoch|base offset)', reason: 'Uncompressed batches are looked at more strictly than by Kafka, which mends them (DIFFERENCES.md).', ends: true, rare: true}
+- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '0', ours: '87|32', when: '"broken":\[[^]]*"(garbage behind|log append time|offset delta|bytes behind|record attributes|headers|max timestamp|last offset|count|record length|key length|value length|delete horizon|unused|leader epoch|base offset)', reason: 'Batches are looked at more strictly than by Kafka, which mends them (DIFFERENCES.md).', ends: true, rare: true}
+- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '\d+', ours: '-1', when: '"broken":\[[^]]*"(garbage behind|log append time|offset delta|bytes behind|record attributes|headers|max timestamp|last offset|count|record length|key length|value length|delete horizon|unused|leader epoch|base offset)', reason: 'Batches are looked at more strictly than by Kafka, which mends them (DIFFERENCES.md).', ends: true, rare: true}
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].logAppendTimeMs', kafka: '\d{13}', ours: '-1', when: '"producer"', reason: 'A duplicate. Kafka puts the largest timestamp of the batch that it remembers into this field even where producers set the time, and no client reads it then.'}
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '87', ours: '2', when: '"magic":[01]|"broken":\["cut', reason: 'What is shorter than the header of a batch is broken for us. Kafka says INVALID_RECORD: because its format is old, or because there is no whole batch.'}
 
