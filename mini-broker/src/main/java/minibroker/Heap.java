@@ -1,5 +1,8 @@
 package minibroker;
 
+import minibroker.runtime.Storage;
+import minibroker.topics.PartitionLimit;
+
 /** Divides the heap among the layers. */
 final class Heap {
     private Heap() {
@@ -11,5 +14,10 @@ final class Heap {
      */
     static long shareBytes() {
         return Runtime.getRuntime().maxMemory() / 8;
+    }
+
+    /** Returns how many partitions fit into this process. */
+    static PartitionLimit partitionLimit(Storage storage) {
+        return new PartitionLimit(Runtime.getRuntime().maxMemory(), storage::maxOpenFiles);
     }
 }

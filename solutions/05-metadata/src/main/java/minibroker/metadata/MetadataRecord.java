@@ -6,6 +6,7 @@ import java.util.Objects;
 import minibroker.metadata.MetadataImage.Broker;
 import minibroker.metadata.MetadataImage.Resource;
 import minibroker.metadata.MetadataImage.Topic;
+import minibroker.wire.StorableTexts;
 import org.apache.kafka.common.Uuid;
 import org.pcollections.TreePMap;
 
@@ -65,8 +66,7 @@ public interface MetadataRecord {
 
         @Override
         public MetadataImage applyTo(MetadataImage image) {
-            var topic = image.existing(topicId);
-            return image.withTopic(new Topic(topic.name(), topicId, topic.partitions().plus(partition, this)));
+            return image.withPartition(this);
         }
     }
 
@@ -81,7 +81,7 @@ public interface MetadataRecord {
     /** One setting of a topic, a broker or a group; a null value resets it to its default. */
     record ConfigRecord(ResourceKind kind, String resourceName, String name, String value) implements MetadataRecord {
         public ConfigRecord {
-            Objects.requireNonNull(resourceName);
+            resourceName = StorableTexts.shortened(Objects.requireNonNull(resourceName));
             Objects.requireNonNull(name);
         }
 

@@ -1,0 +1,66 @@
+package minibroker.topics;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
+import org.apache.kafka.common.errors.PolicyViolationException;
+
+/**
+ * Limits how many partitions a broker has. It must open all that the metadata gives it, at each start, so too many have to be
+ * refused before they are committed. Kafka has no such limit.
+ *
+ * <p>The broker that decides about a request knows only its own heap and files, and assumes that the others have the same.
+ *
+ * @param maxOpenFiles is not asked while a broker has few partitions, because that would slow down its start
+ */
+public record PartitionLimit(long heapBytes, LongSupplier maxOpenFiles) {
+    /** Twice what a partition takes, because the broker needs memory for its clients, too. */
+    private static final int HEAP_BYTES_PER_PARTITION = 12 << 10;
+    private static final int ALWAYS_FIT = 20;
+
+    /**
+     * Returns the records, or throws a {@link PolicyViolationException} if they add replicas to a broker that has no room for
+     * them. A broker that is above the limit may keep its replicas, and give them away.
+     */
+    public <R extends MetadataRecord> List<R> checked(MetadataImage image, List<R> records) {
+        var added = new TreeMap<Integer, Integer>();
+        for (var record : records) {
+            if (record instanceof PartitionRecord now) {
+                var before = image.topic(now.topicId()).flatMap(topic -> topic.partition(now.partition()))
+                        .map(PartitionRecord::replicas).orElse(List.of());
+                now.replicas().stream().filter(id -> !before.contains(id)).forEach(id -> added.merge(id, 1, Integer::sum));
+            }
+        }
+        added.forEach((id, count) -> {
+            if (count > room(image, id, count)) {
+                throw new PolicyViolationException("Broker %d would have %d partitions, but %s."
+                        .formatted(id, image.replicas().getOrDefault(id, 0) + count, cause()));
+            }
+        });
+        return records;
+    }
+
+    /** Returns how many of the wanted further partitions a broker may get. */
+    long room(MetadataImage image, int brokerId, long wanted) {
+        var present = image.replicas().getOrDefault(brokerId, 0);
+        return present + wanted <= ALWAYS_FIT ? wanted : Math.min(wanted, Math.max(0, Math.min(byHeap(), byFiles()) - present));
+    }
+
+    private long byHeap() {
+        return heapBytes / HEAP_BYTES_PER_PARTITION;
+    }
+
+    /** A quarter of the files is left for connections and for further segments. */
+    private long byFiles() {
+        return maxOpenFiles.getAsLong() / 4 * 3;
+    }
+
+    private String cause() {
+        return byHeap() <= byFiles()
+                ? "a heap of %d MiB (-Xmx) allows only %d".formatted(heapBytes >> 20, byHeap())
+                : "a limit of %d open files (ulimit -n) allows only %d".formatted(maxOpenFiles.getAsLong(), byFiles());
+    }
+}
