@@ -21,7 +21,7 @@ record Failure(String name, String what, List<Setting> given, Setting without, S
         void strike(Stage stage) throws Exception;
     }
 
-    /** A fault that pauses a broker. On Windows, that needs a debugger's port, which the brokers of other faults do not get. */
+    /** A fault that pauses a broker. On Windows, that needs a debugger, which the brokers of other faults do not get. */
     record WithPause(Fault steps) implements Fault {
         @Override
         public void strike(Stage stage) throws Exception {

@@ -89,11 +89,10 @@ public final class Broker implements Node {
         var properties = keepsProperties ? properties() : settings().write(properties(), NodeSettings.REWRITTEN);
         var words = command.apply(properties);
         agents = words.stream().filter(word -> word.startsWith("-javaagent:")).toList();
-        process = new ProcessBuilder(words)
+        process = Pause.start(new ProcessBuilder(words)
             .redirectInput(CleanStop.input())
             .redirectOutput(output().toFile())   // empties it; Windows may refuse to delete it just after a kill
-            .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
-            .start();
+            .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile())));
         if (stoppedForGood) {
             Processes.kill(process);
         }

@@ -46,7 +46,7 @@ public final class LiveNode extends ProgramNode {
 
     @Override
     protected Process start(Path settingsFile) throws IOException {
-        var started = new ProcessBuilder(command.apply(settingsFile)).redirectErrorStream(true).start();
+        var started = Pause.start(new ProcessBuilder(command.apply(settingsFile)).redirectErrorStream(true));
         var end = new CompletableFuture<Void>();
         Processes.readInBackground(() -> {
             try (var output = started.inputReader()) {

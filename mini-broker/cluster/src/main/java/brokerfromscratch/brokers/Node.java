@@ -21,7 +21,7 @@ public interface Node {
         Node create(int id, Path folder, IntFunction<NodeSettings> settings);
     }
 
-    /** Starts the node, and returns immediately, because no node of a cluster is ready before a majority runs. */
+    /** Starts the node, and returns immediately, because no node of a cluster is ready before the others run. */
     void launch() throws IOException;
 
     /** Returns when clients can use the node. */

@@ -46,7 +46,7 @@ final class JudgedNode extends ProgramNode {
     protected Process start(Path settingsFile) {
         try {
             var builder = new ProcessBuilder(command(settingsFile)).redirectErrorStream(true);
-            var started = builder.directory(new File(System.getProperty("own.directory", "."))).start();
+            var started = Pause.start(builder.directory(new File(System.getProperty("own.directory", "."))));
             printedBytes = 0;
             wasProbed = false;
             reader = Processes.readInBackground(() -> read(started));
