@@ -110,6 +110,11 @@ public final class DirectoryStorage implements Storage {
     }
 
     @Override
+    public long lastModifiedMs(String name) throws IOException {
+        return Files.getLastModifiedTime(resolve(name)).toMillis();
+    }
+
+    @Override
     public List<String> list(String directory) throws IOException {
         try (var entries = Files.list(resolve(directory))) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();

@@ -19,6 +19,9 @@ public interface Storage {
 
     boolean exists(String name);
 
+    /** Returns when a file was last written, by the wall clock. Renaming it does not change that. */
+    long lastModifiedMs(String name) throws IOException;
+
     /** Returns the names (not paths) of files and directories directly in {@code directory}, sorted. {@code ""} is the root. */
     List<String> list(String directory) throws IOException;
 

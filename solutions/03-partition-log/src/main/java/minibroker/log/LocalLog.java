@@ -223,8 +223,8 @@ final class LocalLog {
     // --- removing old segments
 
     /** Returns how many of the oldest segments have expired. */
-    int expired(LogOffsets offsets, long nowMs) {
-        return Retention.expired(segments, settings, offsets, nowMs);
+    int expired(LogOffsets offsets, long nowMs) throws IOException {
+        return new ExpiredSegments(files, segments, settings, offsets, nowMs).count();
     }
 
     /** Starts a new segment if all segments have expired, or if the active one is too old. */

@@ -260,7 +260,7 @@ public final class PartitionLog {
     }
 
     /** Returns how many segments have expired. An empty active one never does, because the next record goes there. */
-    private int expired(long nowMs) {
+    private int expired(long nowMs) throws IOException {
         var segments = local.segments();
         return Math.min(local.expired(offsets, nowMs), segments.active().isEmpty() ? segments.size() - 1 : segments.size());
     }

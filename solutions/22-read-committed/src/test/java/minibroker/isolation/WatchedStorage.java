@@ -76,6 +76,11 @@ final class WatchedStorage implements Storage {
     }
 
     @Override
+    public long lastModifiedMs(String name) throws IOException {
+        return disk.lastModifiedMs(name);
+    }
+
+    @Override
     public List<String> list(String directory) throws IOException {
         return disk.list(directory);
     }

@@ -25,6 +25,7 @@ final class FileContent implements Inode {
     private int size;
     private int equalUpTo;
     private byte[] truncatedTail = NOTHING;
+    long lastModifiedMs;
     int names;                         // number of directory entries for this file
     int handles;                       // number of times it is open
 

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import minibroker.runtime.Storage;
 import minibroker.runtime.StorageFile;
@@ -29,6 +30,7 @@ public final class SimDisk implements Storage {
     private final String name;
     private final SplittableRandom random;
     private final Trace trace;
+    private final LongSupplier wallMs;
     private Directory root = new Directory(Comparator.naturalOrder());
     private final List<Directory.Change> unforced = new ArrayList<>();
     private final TreeSet<String> locks = new TreeSet<>();
@@ -48,13 +50,14 @@ public final class SimDisk implements Storage {
 
     /** Creates a disk for tests that need neither network nor time. */
     public SimDisk(long seed) {
-        this("disk", new SplittableRandom(seed), new Trace());
+        this("disk", new SplittableRandom(seed), new Trace(), () -> 0);
     }
 
-    SimDisk(String name, SplittableRandom random, Trace trace) {
+    SimDisk(String name, SplittableRandom random, Trace trace, LongSupplier wallMs) {
         this.name = name;
         this.random = random;
         this.trace = trace;
+        this.wallMs = wallMs;
     }
 
     // ---- faults ----
@@ -167,6 +170,15 @@ public final class SimDisk implements Storage {
             return new SimFile(this, name, content, generation);
         }
         throw new FileNotFoundException(name + " (Is a directory)");
+    }
+
+    @Override
+    public long lastModifiedMs(String name) throws IOException {
+        checkPower();
+        if (place(name).inode() instanceof FileContent content) {
+            return content.lastModifiedMs;
+        }
+        throw new NoSuchFileException(name);
     }
 
     @Override
@@ -295,6 +307,7 @@ public final class SimDisk implements Storage {
 
     private void take(FileContent content, ByteBuffer bytes, int count) {
         content.append(bytes, count);
+        content.lastModifiedMs = wallMs.getAsLong();
         usedBytes += count;
     }
 

@@ -35,7 +35,7 @@ public final class SimNode {
         this.address = addressOf(name, number);
         this.random = random;
         this.clock = new SimClock(simulation);
-        this.disk = new SimDisk(name, random.split(), simulation.trace());
+        this.disk = new SimDisk(name, random.split(), simulation.trace(), clock::wallMs);
         this.disks.add(disk);
     }
 
@@ -57,7 +57,7 @@ public final class SimNode {
 
     /** Gives this machine a further disk, which is killed and loses its power together with the others. */
     public SimDisk addDisk() {
-        disks.add(new SimDisk(name + ", number " + (disks.size() + 1), random.split(), simulation.trace()));
+        disks.add(new SimDisk(name + ", number " + (disks.size() + 1), random.split(), simulation.trace(), clock::wallMs));
         return disks.get(disks.size() - 1);
     }
 
