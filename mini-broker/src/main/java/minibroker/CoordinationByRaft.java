@@ -77,7 +77,8 @@ final class CoordinationByRaft implements Coordination {
             journal.confirmNewDisk();
         }
         journal.start();
-        LOG.info("node {} starts when a majority of {} runs", quorum.nodeId(), quorum.voters().keySet());
+        LOG.info("node {} starts when a majority of {} runs{}", quorum.nodeId(), quorum.voters().keySet(),
+                quorum.isFirstElectionUnanimous() ? ", or all of them if the cluster is new" : "");
     }
 
     @Override

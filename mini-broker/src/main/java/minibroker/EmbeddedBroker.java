@@ -32,7 +32,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         return broker;
     }
 
-    /** Starts a broker and returns immediately. This is for a cluster, where no broker is ready before a majority runs. */
+    /** Starts a broker and returns immediately. This is for a cluster, where no broker is ready before the others run. */
     public static EmbeddedBroker launch(BrokerConfig config) throws IOException {
         var node = new BrokerRunner(config, true);
         var thread = new Thread(() -> {

@@ -24,6 +24,7 @@ class SimulatedPodsTest {
     private final Simulation simulation = new Simulation(26);
     private final List<SimNode> pods = Stream.of("zero", "one", "two").map(simulation::addNode).toList();
     private final Map<Integer, String> readiness = new TreeMap<>();
+    private final Map<Integer, Broker> brokers = new TreeMap<>();
 
     @BeforeEach
     void startCluster() {
@@ -76,10 +77,23 @@ class SimulatedPodsTest {
         simulation.runFor(5_000);
         boot(2, "spare-machine", true);
         simulation.runFor(1_000);
-        simulation.network().isolate(pods.get(1));
+        var second = brokers.get(0).isController() ? 1 : 0;     // the controller would be fenced only after an election
+        simulation.network().isolate(pods.get(second));
 
         assertThatThrownBy(() -> simulation.runFor(30_000))
-                .hasStackTraceContaining("replacement.directory.id=").hasStackTraceContaining("Broker(s) [1] are not running");
+                .hasStackTraceContaining("replacement.directory.id=")
+                .hasStackTraceContaining("Broker(s) [" + second + "] are not running");
+    }
+
+    @Test
+    @DisplayName("two with empty disks found no new cluster while the third is down")
+    void twoEmptyDisks() {
+        pods.forEach(SimNode::losePower);
+        List.of(0, 1).forEach(id -> boot(id, "machine-" + id, true));
+
+        simulation.runFor(30_000);
+
+        assertThat(List.of(readiness.get(0), readiness.get(1))).containsOnly("starting");
     }
 
     private void awaitAllReady() {
@@ -99,8 +113,8 @@ class SimulatedPodsTest {
         readiness.put(id, "starting");
         pods.get(id).boot(node -> {
             try {
-                Broker.start(node.env().with(disk), node.loop(), config,
-                        broker -> broker.watchReadiness(obstacle -> readiness.put(id, obstacle.orElse(READY))));
+                brokers.put(id, Broker.start(node.env().with(disk), node.loop(), config,
+                        broker -> broker.watchReadiness(obstacle -> readiness.put(id, obstacle.orElse(READY)))));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -29,7 +29,7 @@ public final class QuorumSettings {
                     + "or when no node has won.");
 
     public static final Setting<Boolean> FIRST_ELECTION_UNANIMOUS = Setting.of("controller.quorum.first.election.unanimous",
-            Type.BOOLEAN, false, null, "Whether a new cluster needs all voters. Otherwise a majority with empty disks founds "
+            Type.BOOLEAN, true, null, "Whether a new cluster needs all voters. With false, a majority with empty disks founds "
                     + "one, even if a silent node has data. Kafka does not have this setting.");
     public static final Setting<Integer> BYTES_BETWEEN_SNAPSHOTS = Setting.of("metadata.log.max.record.bytes.between.snapshots",
             Type.INT, 20 << 20, Range.atLeast(1_024),

@@ -20,7 +20,7 @@ import minibroker.election.OffsetAndEpoch;
  * it knows the latest epoch that it can have voted in. It votes only after it has copied all that is committed. An operator can
  * waive both rules. This assumes that replacing a disk takes longer than one election.
  *
- * <p>A blank majority cannot tell a new cluster from one whose other nodes are silent, unless it waits for all of them.
+ * <p>A blank majority cannot tell a new cluster from one whose other nodes are silent, so by default it waits for all.
  *
  * <p>Source: Liskov and Cowling, <i>Viewstamped Replication Revisited</i>, the recovery protocol. Kafka does not start with an
  * empty disk until an operator has formatted it.
@@ -126,7 +126,7 @@ final class VotingRights {
         if (isLost || hasHistory(logEnd) || missingFounders().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("this node has no metadata. It waits for the node(s) " + missingFounders() + ", which may have some, "
-                + "before it founds a new cluster, because " + QuorumSettings.FIRST_ELECTION_UNANIMOUS.name() + " is true");
+        return Optional.of("this node has no metadata. It waits for the node(s) " + missingFounders() + ", which may have some. "
+                + "A new cluster begins only when all nodes of " + QuorumSettings.VOTERS.name() + " run");
     }
 }

@@ -3,7 +3,6 @@ package brokerfromscratch.checks.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.checks.ShareRequests;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +11,6 @@ import minibroker.simulator.Simulation;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,6 +36,7 @@ class ChangedSettingsCheck {
         assertThat(highWatermark()).isZero();
 
         set(ConfigResource.Type.TOPIC, SimulatedQueue.TOPIC, "min.insync.replicas", "1");
+        simulation.runFor(1_000);                                   // the eligible replicas are removed in a second step
 
         assertThat(highWatermark()).isEqualTo(3);
     }
@@ -72,11 +70,7 @@ class ChangedSettingsCheck {
 
     /** Returns what a new member gets. It never acknowledges anything. */
     private List<String> fetch(String member) {
-        var responses = new ArrayList<AbstractResponse>();
         var request = queue.requests(0).fetch(member, 0, 1, List.of()).setMaxWaitMs(3_000);
-        cluster.clients.loop().submit(() -> queue.newClient(queue.leader(0))
-                .ask(ApiKeys.SHARE_FETCH, (short) 2, request, response -> response.ifPresent(responses::add)));
-        queue.await("the leader answers", () -> !responses.isEmpty());
-        return ShareRequests.acquired(responses.get(0));
+        return ShareRequests.acquired(queue.askOnce(queue.leader(0), request));
     }
 }

@@ -19,14 +19,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minibroker.log.LogReader;
+import minibroker.log.PartitionLog;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.produce.Partitions;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -71,7 +74,17 @@ final class SimulatedQueue {
 
     /** @param settings each as name=value */
     void create(int partitions, String... settings) {
-        var topic = new CreatableTopic().setName(TOPIC).setNumPartitions(partitions).setReplicationFactor((short) 2);
+        create(new CreatableTopic().setName(TOPIC).setNumPartitions(partitions).setReplicationFactor((short) 2), settings);
+    }
+
+    /** Creates one partition with these replicas. */
+    void createOn(ClusterNode... replicas) {
+        var topic = new CreatableTopic().setName(TOPIC).setNumPartitions(-1).setReplicationFactor((short) -1);
+        topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(Stream.of(replicas).map(node -> node.id).toList()));
+        create(topic);
+    }
+
+    private void create(CreatableTopic topic, String... settings) {
         Stream.concat(Stream.of("min.insync.replicas=1", "retention.ms=-1"), Stream.of(settings)).map(each -> each.split("="))
                 .forEach(each -> topic.configs().add(new CreatableTopicConfig().setName(each[0]).setValue(each[1])));
         var request = new CreateTopicsRequestData().setTimeoutMs(3_000);
@@ -164,6 +177,15 @@ final class SimulatedQueue {
         return responses.get(0);
     }
 
+    /** Sends a request of a share session over a new connection, which stays open. */
+    AbstractResponse askOnce(ClusterNode broker, ApiMessage request) {
+        var responses = new ArrayList<AbstractResponse>();
+        cluster.clients.loop().submit(() -> newClient(broker)
+                .ask(ApiKeys.forId(request.apiKey()), (short) 2, request, response -> response.ifPresent(responses::add)));
+        await("the broker answers", () -> !responses.isEmpty());
+        return responses.get(0);
+    }
+
     void await(String what, BooleanSupplier done) {
         assertThat(cluster.simulation.runUntil(done, PATIENCE_MS)).as(what).isTrue();
     }
@@ -194,10 +216,15 @@ final class SimulatedQueue {
                 .filter(node -> node != leader(partition)).findAny().orElseThrow();
     }
 
+    /** Returns the log on a broker, as soon as that has opened it. */
+    Optional<PartitionLog> log(ClusterNode node, int partition) {
+        var broker = node.broker();
+        return broker.image().partition(TOPIC, partition).flatMap(broker.partitions()::find).map(Partitions.Hosted::log);
+    }
+
     /** Returns the jobs in the leader's log, by offset. */
     Map<Long, Long> jobsInLog(int partition) {
-        var broker = leader(partition).broker();
-        var log = broker.image().partition(TOPIC, partition).flatMap(broker.partitions()::find).orElseThrow().log();
+        var log = log(leader(partition), partition).orElseThrow();
         var reader = new LogReader(log, log.offsets().logStartOffset(), log.offsets().logEndOffset());
         var jobs = new TreeMap<Long, Long>();
         try {

@@ -34,7 +34,8 @@ public record NodeSettings(Map<String, String> all, Map<String, Integer> ports) 
         }
         var voters = nodes.keySet().stream().map(id -> id + "@" + nodes.get(id).address(CONTROLLER)).toList();
         var coordination = zooKeeper.map(NodeSettings::withZooKeeper)
-                .orElse(Map.of("controller.quorum.voters", String.join(",", voters)));
+                .orElse(Map.of("controller.quorum.voters", String.join(",", voters),
+                        "controller.quorum.first.election.unanimous", "false"));    // a test may start only some of its brokers
         nodes.values().forEach(node -> node.all.putAll(coordination));
         return nodes;
     }

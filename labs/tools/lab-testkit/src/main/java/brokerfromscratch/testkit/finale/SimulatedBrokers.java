@@ -60,7 +60,8 @@ final class SimulatedBrokers {
         var config = BrokerConfig.of(Map.of("node.id", Integer.toString(id), "log.dirs", "on-a-simulated-disk",
             "controller.quorum.voters", "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093",
             "listeners", "PLAINTEXT://10.0.0.%d:%d,CONTROLLER://10.0.0.%1$d:9093".formatted(id, CLIENT_PORT),
-            "controller.listener.names", "CONTROLLER", "offsets.topic.num.partitions", "1"));
+            "controller.listener.names", "CONTROLLER", "offsets.topic.num.partitions", "1",
+            "controller.quorum.first.election.unanimous", "false"));        // the printed runs depend on the first election
         node(id).boot(node -> {
             try {
                 Broker.start(node.env(), node.loop(), config, broker -> ready.add(id));

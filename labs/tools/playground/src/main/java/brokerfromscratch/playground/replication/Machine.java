@@ -55,6 +55,8 @@ final class Machine {
         settings.put("replica.socket.timeout.ms", "3000");
         // Broker 3 is the first to ask for votes. So a game begins with a controller that is not also the leader.
         settings.put("controller.quorum.election.backoff.max.ms", id == 3 ? "10" : "400");
+        // The games behind saved links depend on each message of the first election.
+        settings.put("controller.quorum.first.election.unanimous", "false");
         config = BrokerConfig.of(settings);
         node.disk().keepOnlyForced();
     }
