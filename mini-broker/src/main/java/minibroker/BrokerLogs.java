@@ -15,6 +15,7 @@ import minibroker.log.LogDirectory;
 import minibroker.log.LogDirectorySettings;
 import minibroker.log.Logs;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.DeletedTopics;
 import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.produce.Partitions;
 import minibroker.replication.CompactedReplicas;
@@ -71,6 +72,7 @@ final class BrokerLogs {
         metadata.addPartitionListener(compacted);
         directories.online().forEach(directory -> directory.onlyCopies(
                 partition -> metadata.image().partition(partition).filter(now -> now.replicas().size() == 1).isPresent()));
+        directories.online().forEach(directory -> directory.deletedTopics(id -> DeletedTopics.contains(metadata.image(), id)));
     }
 
     Logs all() {

@@ -6,9 +6,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import minibroker.runtime.Storage;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
@@ -25,10 +25,12 @@ final class Checkpoints {
     private final Checkpoint recoveryPoints;
     private final Checkpoint logStarts;
     private final Checkpoint highWatermarks;
+    private final DurableCheckpoint durableLogStarts;
     private final Map<TopicPartition, SavedOffsets> unopened = new LinkedHashMap<>();
 
     /** @param logs a live view of the open logs */
-    Checkpoints(Storage storage, Collection<PartitionLog> logs) {
+    Checkpoints(BackgroundTasks background, Collection<PartitionLog> logs) {
+        var storage = background.env().storage();
         this.logs = logs;
         recoveryPoints = new Checkpoint(new OffsetCheckpoint(storage, "recovery-point-offset-checkpoint"),
                 PartitionLog::recoveryPoint, SavedOffsets::recoveryPoint);
@@ -36,6 +38,7 @@ final class Checkpoints {
                 log -> log.offsets().logStartOffset(), SavedOffsets::logStartOffset);
         highWatermarks = new Checkpoint(new OffsetCheckpoint(storage, "replication-offset-checkpoint"),
                 log -> log.offsets().highWatermark(), SavedOffsets::highWatermark);
+        durableLogStarts = new DurableCheckpoint(logStarts.file, logStarts::offsets, background);
     }
 
     void read(Collection<TopicPartition> onDisk) throws IOException {
@@ -134,8 +137,13 @@ final class Checkpoints {
         highWatermarks.file.writeLater(highWatermarks.offsets(), background);
     }
 
-    void writeLogStartsLater(BackgroundTasks background) {
-        logStarts.file.writeLater(logStarts.offsets(), background);
+    /** See {@link DurableCheckpoint#save}. */
+    void saveLogStarts(Consumer<Boolean> then) {
+        durableLogStarts.save(then);
+    }
+
+    long durableLogStart(TopicPartition partition) {
+        return logStarts.file.durable(partition);
     }
 
     void writeAllNow() throws IOException {

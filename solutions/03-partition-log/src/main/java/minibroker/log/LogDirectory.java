@@ -72,7 +72,7 @@ public final class LogDirectory implements Logs {
         this.settings = settings;
         this.derivedStates = derivedStates;
         this.lock = lock;
-        this.checkpoints = new Checkpoints(env.storage(), logs.values());
+        this.checkpoints = new Checkpoints(background, logs.values());
         this.folders = new PartitionDirectories(background, checkpoints);
         this.periodicTasks = new PeriodicTasks(background, checkpoints, logs);
     }
@@ -173,6 +173,20 @@ public final class LogDirectory implements Logs {
     }
 
     @Override
+    public long savedLogStart(PartitionLog log) {
+        return Math.min(log.offsets().logStartOffset(), checkpoints.durableLogStart(log.partition().topicPartition()));
+    }
+
+    @Override
+    public void saveLogStart(PartitionLog log, Consumer<Boolean> then) {
+        if (savedLogStart(log) == log.offsets().logStartOffset()) {
+            then.accept(true);
+        } else {
+            checkpoints.saveLogStarts(then);
+        }
+    }
+
+    @Override
     public String locationOf(TopicIdPartition partition) {
         return storage().location();
     }
@@ -199,6 +213,11 @@ public final class LogDirectory implements Logs {
         isOnlyCopy = which;
     }
 
+    /** Sets which topic ids are known to be deleted. Their directories are deleted, whereas other strays are renamed. */
+    public void deletedTopics(Predicate<Uuid> which) {
+        folders.deletedTopics(which);
+    }
+
     /** Calls {@code listener} for each log that is opened from now on, before anything else can use it. */
     public void onOpened(Consumer<PartitionLog> listener) {
         openListeners.add(listener);
@@ -206,7 +225,7 @@ public final class LogDirectory implements Logs {
 
     /**
      * Opens the log of a partition, and creates it if it does not exist. If its directory has the id of another topic, which was
-     * deleted and created again, that directory is renamed first.
+     * deleted and created again, that directory is moved out of the way first.
      */
     @Override
     public PartitionLog create(TopicIdPartition partition, LogSettings logSettings) throws IOException {
@@ -311,9 +330,9 @@ public final class LogDirectory implements Logs {
     }
 
     /**
-     * Renames the directories that belong to no known partition. They are not deleted, because the metadata may be wrong. The
-     * directory of a known partition keeps its name even if its log could not be opened, for example because the disk was full
-     * or too many files were open, so the next start can open it.
+     * Renames the directories that belong to no known partition. Only those of {@link #deletedTopics} are deleted, because the
+     * metadata may be wrong. The directory of a known partition keeps its name even if its log could not be opened, for example
+     * because the disk was full or too many files were open, so the next start can open it.
      *
      * @return the new names
      */

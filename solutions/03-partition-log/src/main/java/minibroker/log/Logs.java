@@ -3,6 +3,7 @@ package minibroker.log;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import minibroker.runtime.Pacer;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -22,6 +23,12 @@ public interface Logs {
 
     /** Throws an exception unless the disk of this log has room for an append of this size. */
     void requireRoomFor(PartitionLog log, int bytes) throws IOException;
+
+    /** Returns the offset before which no record of an open log can reappear, even after a power loss. */
+    long savedLogStart(PartitionLog log);
+
+    /** Raises {@link #savedLogStart} to the log's start. Calls {@code then} once, now or later: with false if the disk fails. */
+    void saveLogStart(PartitionLog log, Consumer<Boolean> then);
 
     /** Returns true if the log must be neither opened nor created, because it is in a directory that is offline. */
     default boolean isOffline(TopicIdPartition partition) {

@@ -3,6 +3,7 @@ package minibroker.log;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.TopicPartition;
@@ -29,10 +30,14 @@ public final class OffsetCheckpoint {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCheckpoint.class);
     private static final String VERSION = "0";
 
+    /** How a write of the worker has ended. */
+    enum Outcome { WRITTEN, OUTDATED, FAILED }
+
     private final Storage storage;
     private final AtomicFile file;
     private final String workersTemporary;
     private Map<TopicPartition, Long> onDisk = new LinkedHashMap<>();
+    private Map<TopicPartition, Long> forced = onDisk;           // of the last text whose name was forced
     private Map<TopicPartition, Long> workersOffsets;            // of its last text; null if that is outdated
     private boolean workerIsWriting;
     private boolean higherOffsetMayReturn;   // the last text has lowered one, and a power loss can undo its renaming
@@ -49,6 +54,7 @@ public final class OffsetCheckpoint {
         if (text.isPresent()) {
             try {
                 onDisk = parse(text.get());
+                forced = onDisk;                                 // a start forces the directory
             } catch (IllegalArgumentException e) {
                 LOG.warn("Ignoring the checkpoint {} in {}: {}", file.name(), storage.location(), e.getMessage());
             }
@@ -58,6 +64,11 @@ public final class OffsetCheckpoint {
     /** Returns the offset that a start would find, or 0 if there is none. */
     public long onDisk(TopicPartition partition) {
         return onDisk.getOrDefault(partition, 0L);
+    }
+
+    /** Returns an offset that a start would find at least, even after a power loss. */
+    long durable(TopicPartition partition) {
+        return Math.min(onDisk(partition), forced.getOrDefault(partition, 0L));
     }
 
     /** Replaces the file and waits for the disk. */
@@ -110,7 +121,15 @@ public final class OffsetCheckpoint {
 
     /** Replaces the file with the help of the worker, unless nothing has changed or another write is in progress. */
     void writeLater(Map<TopicPartition, Long> offsets, BackgroundTasks background) {
-        if (workerIsWriting || offsets.equals(onDisk)) {
+        if (!workerIsWriting) {
+            writeLater(offsets, background, outcome -> {});
+        }
+    }
+
+    /** Does the same, and reports how it has ended. No other write of the worker may be in progress. */
+    void writeLater(Map<TopicPartition, Long> offsets, BackgroundTasks background, Consumer<Outcome> then) {
+        if (offsets.equals(onDisk)) {
+            then.accept(Outcome.WRITTEN);
             return;
         }
         workerIsWriting = true;
@@ -120,22 +139,45 @@ public final class OffsetCheckpoint {
                     file.write(workersTemporary, true, format(offsets));
                     return null;
                 },
-                this::written,
+                () -> then.accept(written()),
                 failure -> {
                     workerIsWriting = false;
                     LOG.warn("Could not write the checkpoint {} in {}: {}", file.name(), storage.location(), failure.toString());
+                    then.accept(Outcome.FAILED);
                 });
     }
 
-    private void written() {
+    private Outcome written() {
         workerIsWriting = false;
+        if (workersOffsets == null) {
+            return Outcome.OUTDATED;
+        }
         try {
-            if (workersOffsets != null) {
-                rename(workersTemporary, workersOffsets);
-            }
+            rename(workersTemporary, workersOffsets);
+            return Outcome.WRITTEN;
         } catch (IOException e) {
             LOG.warn("Could not rename the checkpoint {} in {}: {}", file.name(), storage.location(), e.toString());
+            return Outcome.FAILED;
         }
+    }
+
+    /** Lets the worker make the last text {@link #durable}. Calls {@code whenDone} immediately if it is already. */
+    void forceNameLater(BackgroundTasks background, Runnable whenDone, Consumer<Exception> whenFailed) {
+        var renamed = onDisk;
+        if (forced == renamed) {
+            whenDone.run();
+            return;
+        }
+        background.onWorker(
+                () -> {
+                    file.forceName();
+                    return null;
+                },
+                () -> {
+                    forced = onDisk == renamed ? renamed : forced;      // a text that came in between was forced by its writer
+                    whenDone.run();
+                },
+                whenFailed);
     }
 
     private void rename(String temporary, Map<TopicPartition, Long> offsets) throws IOException {
@@ -151,6 +193,7 @@ public final class OffsetCheckpoint {
 
     private void forceName() throws IOException {
         file.forceName();
+        forced = onDisk;
         higherOffsetMayReturn = false;
     }
 

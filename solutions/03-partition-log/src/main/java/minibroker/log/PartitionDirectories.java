@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.TopicIdPartition;
@@ -27,12 +28,18 @@ final class PartitionDirectories {
     private final RandomGenerator random;
     private final BackgroundTasks background;
     private final Checkpoints checkpoints;
+    private Predicate<Uuid> isDeletedTopic = topicId -> false;
 
     PartitionDirectories(BackgroundTasks background, Checkpoints checkpoints) {
         this.storage = background.env().storage();
         this.random = background.env().random();
         this.background = background;
         this.checkpoints = checkpoints;
+    }
+
+    /** See {@link LogDirectory#deletedTopics}. */
+    void deletedTopics(Predicate<Uuid> which) {
+        isDeletedTopic = which;
     }
 
     /** Returns the partitions that have a directory, and completes the deletions that the last run had begun. */
@@ -69,9 +76,13 @@ final class PartitionDirectories {
             if (topicId.isPresent()) {
                 outdateNamesakes(partition);
             }
-            LOG.warn("{} belongs to topic id {}, not {}; renamed it to {}", directory.name(),
-                    topicId.map(Uuid::toString).orElse("(lost)"), partition.topicId(),
-                    directory.moveAside(PartitionDirectory.STRAY, random).name());
+            if (topicId.filter(isDeletedTopic).isPresent()) {
+                delete(partition.topicPartition(), 0);
+            } else {
+                LOG.warn("{} belongs to topic id {}, not {}; renamed it to {}", directory.name(),
+                        topicId.map(Uuid::toString).orElse("(lost)"), partition.topicId(),
+                        directory.moveAside(PartitionDirectory.STRAY, random).name());
+            }
         }
         var isNew = !directory.exists();
         if (isNew || !checkpoints.isUnopened(partition.topicPartition())) {
@@ -134,7 +145,9 @@ final class PartitionDirectories {
         unknown.removeAll(known);
         for (var partition : unknown) {
             var directory = PartitionDirectory.of(storage, partition);
-            if (directory.isOurs()) {
+            if (directory.topicId().filter(isDeletedTopic).isPresent()) {
+                delete(partition, 0);
+            } else if (directory.isOurs()) {
                 strays.add(directory.moveAside(PartitionDirectory.STRAY, random).name());
             }
             checkpoints.forget(partition);

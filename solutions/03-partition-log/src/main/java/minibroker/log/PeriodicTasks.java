@@ -42,7 +42,7 @@ final class PeriodicTasks {
         every("recovery points", settings.checkpointIntervalMs(), settings.checkpointIntervalMs(),
                 () -> checkpoints.writeRecoveryPointsLater(background));
         every("log starts", settings.logStartCheckpointIntervalMs(), settings.logStartCheckpointIntervalMs(),
-                () -> checkpoints.writeLogStartsLater(background));
+                () -> checkpoints.saveLogStarts(isSaved -> {}));
     }
 
     private void every(String task, long firstMs, long intervalMs, Runnable work) {

@@ -74,7 +74,8 @@ public interface MetadataRecord {
     record RemoveTopicRecord(Uuid topicId) implements MetadataRecord {
         @Override
         public MetadataImage applyTo(MetadataImage image) {
-            return image.withoutTopic(image.existing(topicId));
+            var topic = image.existing(topicId);
+            return DeletedTopics.add(image.withoutTopic(topic), topic);
         }
     }
 

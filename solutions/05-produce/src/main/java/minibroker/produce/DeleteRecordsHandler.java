@@ -3,6 +3,8 @@ package minibroker.produce;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.wire.ApiContext;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResultCollection;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -25,7 +28,8 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles DeleteRecords, which deletes all records below an offset. Kafka Streams uses it for repartition topics, whose records
- * are not needed after they were read. The response is sent when all replicas have deleted them.
+ * are not needed after they were read. The response is sent when all replicas have saved their new log start, so
+ * that no crash brings the records back.
  */
 public final class DeleteRecordsHandler implements ApiHandler {
     private final Supplier<MetadataImage> image;
@@ -62,21 +66,30 @@ public final class DeleteRecordsHandler implements ApiHandler {
     public void handle(ApiContext context, AbstractRequest body, Responder reply) {
         var pending = new Pending((DeleteRecordsRequest) body, reply);
         var asked = eachPartitionOnce((DeleteRecordsRequest) body);
+        addTopics(asked.keySet(), pending.data);
         PacedRequest.forEach(asked.keySet(), partitions.logs()::newPacer, reply, partition -> {
             var result = delete(context, partition.topic(), asked.get(partition));
-            answerFor(partition.topic(), pending.data).partitions().add(result);
+            pending.data.topics().find(partition.topic()).partitions().add(result);
             if (result.errorCode() == Errors.NONE.code()) {
-                awaitReplicas(partition, result, pending);
+                confirm(partition, result, pending);
             }
         }, pending::done);
     }
 
-    private void awaitReplicas(TopicPartition partition, DeleteRecordsPartitionResult result, Pending pending) {
+    /** Waits for this broker's disk, and then for the other replicas. */
+    private void confirm(TopicPartition partition, DeleteRecordsPartitionResult result, Pending pending) {
         pending.open++;
         var id = image.get().partition(partition.topic(), partition.partition()).orElseThrow();
-        gate.await(id, result.lowWatermark(), pending.timeoutMs, pending.reply.guarded(error -> {
+        Consumer<Errors> answer = pending.reply.guarded(error -> {
             result.setErrorCode(error.code());
             pending.done();
+        });
+        partitions.logs().saveLogStart(partitions.find(id).orElseThrow().log(), pending.reply.guarded(isSaved -> {
+            if (isSaved) {
+                gate.await(id, result.lowWatermark(), pending.timeoutMs, answer);
+            } else {
+                answer.accept(Errors.KAFKA_STORAGE_ERROR);
+            }
         }));
     }
 
@@ -89,13 +102,12 @@ public final class DeleteRecordsHandler implements ApiHandler {
         return asked;
     }
 
-    private static DeleteRecordsTopicResult answerFor(String topic, DeleteRecordsResponseData data) {
-        var answer = data.topics().find(topic);
-        if (answer == null) {
-            answer = new DeleteRecordsTopicResult().setName(topic);
-            data.topics().add(answer);
-        }
-        return answer;
+    /** Kafka's collection gets its final size, because it takes quadratic time to grow with consecutive keys. */
+    private static void addTopics(Set<TopicPartition> asked, DeleteRecordsResponseData data) {
+        var counts = new LinkedHashMap<String, Integer>();
+        asked.forEach(partition -> counts.merge(partition.topic(), 1, Integer::sum));
+        counts.forEach((topic, count) -> data.topics().add(
+                new DeleteRecordsTopicResult().setName(topic).setPartitions(new DeleteRecordsPartitionResultCollection(count))));
     }
 
     private DeleteRecordsPartitionResult delete(ApiContext context, String topic, DeleteRecordsPartition asked) {

@@ -172,7 +172,7 @@ public final class Partitions implements PartitionListener {
         }
     }
 
-    /** Deletes the logs that still wait for that. Call this before a shutdown, or the next start keeps them as strays. */
+    /** Deletes the logs that still wait for that. Call this before a shutdown, or they stay until the next start. */
     public void finishDeletions() {
         undeleted.deleteAllNow();
     }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Answers a DeleteRecords request when the followers have deleted the records, too. They learn the new log start with their next
- * fetch, and report it with the one after that. Loop thread only. Kafka: {@code DelayedDeleteRecords}.
+ * fetch, and report it when they have saved it. Loop thread only. Kafka: {@code DelayedDeleteRecords}.
  */
 public final class DeletedEverywhere implements DeletionGate, PartitionListener {
     private final ReplicationLeader replication;

@@ -94,10 +94,14 @@ final class LedPartition {
         return highWatermark < epochStartOffset;
     }
 
-    /** Returns true if no replica on an available broker has records before {@code offset}. The others will delete them later. */
-    boolean haveDeletedBefore(long offset, IntPredicate isAvailable) {
-        return followers.entrySet().stream().filter(each -> isAvailable.test(each.getKey()))
-                .allMatch(each -> each.getValue().logStartOffset >= offset);
+    /** Returns true if none of the {@code awaited} followers has records before {@code offset}. */
+    boolean haveDeletedBefore(long offset, IntPredicate awaited) {
+        return followers.keySet().stream().filter(awaited::test).allMatch(replica -> hasDeletedBefore(replica, offset));
+    }
+
+    /** Returns true if this follower has reported a log start of at least {@code offset}. */
+    boolean hasDeletedBefore(int replica, long offset) {
+        return followers.get(replica).logStartOffset >= offset;
     }
 
     /**

@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
 final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final long PAUSE_MS = 100;                  // one of the two brokers has old metadata
+    private static final long SAVE_AGAIN_MS = 5_000;
 
     /** A partition since the beginning of a leader epoch. */
     private static final class Followed {
@@ -49,6 +50,7 @@ final class ReplicaFetcher {
         final int leaderEpoch;
         boolean isTruncated;
         boolean isPaused;
+        boolean isSavingStart;
         int allowedBytes;                                      // by the throttle, which is asked once for each request
         long lag;                                              // committed records that the log lacked after the last answer
 
@@ -194,8 +196,24 @@ final class ReplicaFetcher {
                 .setCurrentLeaderEpoch(each.leaderEpoch)
                 .setFetchOffset(copyOf(log, each).fetchOffset())
                 .setLastFetchedEpoch(shared.truncation().lastEpoch(log))
-                .setLogStartOffset(log.offsets().logStartOffset())
+                .setLogStartOffset(savedLogStart(each, log))
                 .setPartitionMaxBytes(Math.min(shared.partitionMaxBytes(), each.allowedBytes));
+    }
+
+    /**
+     * Returns the log start that would survive a crash, because the leader relies on it to confirm DeleteRecords. If the log
+     * begins later, that start is saved, and a later request reports it.
+     */
+    private long savedLogStart(Followed each, PartitionLog log) {
+        var saved = shared.logs().savedLogStart(log);
+        if (saved < log.offsets().logStartOffset() && !each.isSavingStart) {
+            each.isSavingStart = true;
+            shared.logs().saveLogStart(log, isSaved -> shared.loop().schedule(isSaved ? 0 : SAVE_AGAIN_MS, () -> {
+                each.isSavingStart = false;
+                fetchSoon(each.partition);
+            }));
+        }
+        return saved;
     }
 
     // ---- response ----

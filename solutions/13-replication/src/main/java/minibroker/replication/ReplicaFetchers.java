@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import minibroker.log.Logs;
 import minibroker.log.PartitionLog;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
@@ -153,6 +154,10 @@ public final class ReplicaFetchers implements PartitionListener {
     /** Returns the log of a partition, unless it is offline because of a disk error. */
     Optional<PartitionLog> logOf(TopicIdPartition partition) {
         return partitions.isOffline(partition) ? Optional.empty() : partitions.find(partition).map(Partitions.Hosted::log);
+    }
+
+    Logs logs() {
+        return partitions.logs();
     }
 
     /** Takes a partition offline until its disk has room. It is not fetched until then, so no leader takes it for in sync. */

@@ -159,7 +159,7 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
             advance(log);
         }
         whenFetched.accept(partition);
-        if (!isr.isr().contains(replicaId) && isr.hasFetched(replicaId, brokerEpoch)
+        if (!isr.isr().contains(replicaId) && isr.hasFetched(replicaId, brokerEpoch) && hasSameStart(isr, replicaId, log)
                 && fetchOffset >= isr.requiredOffset(log.offsets().highWatermark())) {
             proposeSoon(partition);
         }
@@ -185,11 +185,15 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
         return led.containsKey(partition);
     }
 
-    /** Returns true if all replicas that are online have deleted the records before {@code offset}. */
+    /**
+     * Returns true if all replicas that are online, or could be elected, have deleted the records before {@code offset}. Any
+     * other one must do so before it is in sync again.
+     */
     boolean haveDeletedBefore(TopicIdPartition partition, long offset) {
         var image = metadata.image();
-        return led.get(partition).haveDeletedBefore(offset,
-                replica -> image.partition(partition).filter(now -> image.isOnline(now, replica)).isPresent());
+        return led.get(partition).haveDeletedBefore(offset, replica -> image.partition(partition)
+                .filter(now -> image.isOnline(now, replica) || EligibleReplicas.in(image).holders(now).contains(replica))
+                .isPresent());
     }
 
     // ---- in-sync replicas ----
@@ -232,13 +236,20 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
             if (isr != null && log != null) {
                 var now = image.partition(partition).orElseThrow();
                 var proposed = isr.propose(log.offsets().highWatermark(), replica -> isLagging(isr, replica, log),
-                        replica -> image.isOnline(now, replica) && isAvailable(image, isr, replica));
+                        replica -> image.isOnline(now, replica) && isAvailable(image, isr, replica)
+                                && hasSameStart(isr, replica, log));
                 if (!proposed.equals(now.isr())) {
                     records.add(now.withIsr(proposed));
                 }
             }
         }
         return records;
+    }
+
+    /** A follower that has missed a deletion would serve those records again if it became the leader. */
+    private static boolean hasSameStart(LedPartition isr, int replica, PartitionLog log) {
+        var logStartOffset = log.offsets().logStartOffset();
+        return logStartOffset == 0 || isr.hasDeletedBefore(replica, logStartOffset);
     }
 
     private static boolean isAvailable(MetadataImage image, LedPartition isr, int replica) {

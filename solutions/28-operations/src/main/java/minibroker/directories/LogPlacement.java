@@ -253,6 +253,16 @@ public final class LogPlacement implements Logs, PartitionListener {
     }
 
     @Override
+    public long savedLogStart(PartitionLog log) {
+        return placed.get(log.partition()).savedLogStart(log);
+    }
+
+    @Override
+    public void saveLogStart(PartitionLog log, Consumer<Boolean> then) {
+        placed.get(log.partition()).saveLogStart(log, then);
+    }
+
+    @Override
     public boolean isOffline(TopicIdPartition partition) {
         return offline.contains(partition);
     }

@@ -38,6 +38,21 @@ class DeletedRecordsCheck {
     }
 
     @Test
+    @DisplayName("is in sync again only when it has saved the new start, because it could then be elected")
+    void savesBeforeItJoins() {
+        queue.write(0, 10);
+        var follower = queue.follower(0);
+        follower.machine.kill();
+        queue.await("it has left", () -> queue.partition(0).orElseThrow().isr().size() == 1);
+        queue.ask(deletion(3_000));
+
+        follower.bootIfDown();
+
+        queue.await("it is in sync", () -> queue.partition(0).orElseThrow().isr().contains(follower.id));
+        assertThat(follower.broker().partitions().logs().savedLogStart(queue.log(follower, 0).orElseThrow())).isEqualTo(3);
+    }
+
+    @Test
     @DisplayName("lets the request time out while it still counts as running")
     void timesOut() {
         queue.write(0, 10);
@@ -48,7 +63,7 @@ class DeletedRecordsCheck {
         assertThat(response.errorCounts()).containsOnlyKeys(Errors.REQUEST_TIMED_OUT);
     }
 
-    private static DeleteRecordsRequestData deletion(int timeoutMs) {
+    static DeleteRecordsRequestData deletion(int timeoutMs) {
         return new DeleteRecordsRequestData().setTimeoutMs(timeoutMs).setTopics(List.of(new DeleteRecordsTopic()
                 .setName(SimulatedQueue.TOPIC).setPartitions(List.of(new DeleteRecordsPartition().setOffset(3)))));
     }
