@@ -284,7 +284,7 @@ final class ClientRequests {
 
     private void putShareGroups(Groups groups) {
         var coordinator = notified(new ShareGroupCoordinator(loop, env, config.configuration(), metadata::image,
-                partitions, new ShareGroupCoordinator.Below(groups.log(), groups.state(), groups.coordinator()),
+                new ShareGroupCoordinator.Below(groups.log(), groups.state(), groups.coordinator()),
                 Heap.shareBytes()));
         var others = new OtherBrokers(metadata::image, newLeaders("share-groups"), coordinator, partitions);
         var leader = notified(new ShareLeader(loop, env.clock(), config.configuration(), metadata::image, partitions,

@@ -39,7 +39,7 @@ final class CoordinationAlone implements Coordination {
 
     @Override
     public void forgetLeadership(Runnable then) {
-        then.run();
+        membership.renewEpochsAfterCrash(then);
     }
 
     /** The data directory has the id, unless it was created for a cluster that never came up. */

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import minibroker.controller.EligibleLeaders;
 import minibroker.directories.DataDirectories;
 import minibroker.log.Logs;
 import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
 import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,9 +72,21 @@ record LostLogs(int brokerId, Map<TopicIdPartition, String> reasons) {
         }
     }
 
-    /** Returns the records that tell the cluster. This broker must be fenced. */
+    /** Returns the records that tell the cluster. This broker must be fenced, unless it works alone. */
     List<MetadataRecord> records(MetadataImage image) {
         return reasons.keySet().stream().flatMap(partition -> image.partition(partition).stream())
-                .flatMap(now -> EligibleLeaders.afterLoss(image, now, brokerId).stream()).toList();
+                .flatMap(now -> now.leader() == brokerId ? Stream.of(inNewEpoch(now))
+                        : EligibleLeaders.afterLoss(image, now, brokerId).stream()).toList();
+    }
+
+    /** Returns the records that begin a new leader epoch in each partition that a broker leads. */
+    static List<MetadataRecord> newEpochs(int brokerId, MetadataImage image) {
+        return image.topics().values().stream().flatMap(topic -> topic.partitions().values().stream())
+                .filter(now -> now.leader() == brokerId).map(LostLogs::inNewEpoch).toList();
+    }
+
+    /** New records will get the offsets of the lost ones. Consumers and share groups tell them apart by their leader epoch. */
+    private static MetadataRecord inNewEpoch(PartitionRecord now) {
+        return now.withLeader(now.leader(), now.isr());
     }
 }

@@ -141,8 +141,17 @@ final class Membership {
     }
 
     private void reportCrash(Consumer<Errors> then) {
-        var wasClean = context.directories().online().stream().allMatch(LogDirectory::wasStoppedCleanly);
-        metadata.change(image -> new MetadataChange(wasClean ? List.of() : eligible.afterCrash(image), then));
+        metadata.change(image -> new MetadataChange(wasStoppedCleanly() ? List.of() : eligible.afterCrash(image), then));
+    }
+
+    /** Does the same for a single broker, which is never fenced: after a crash, its partitions begin new leader epochs. */
+    void renewEpochsAfterCrash(Runnable then) {
+        untilCommitted(done -> metadata.change(image -> new MetadataChange(
+                wasStoppedCleanly() ? List.of() : LostLogs.newEpochs(metadata.nodeId(), image), done)), LONG_PAUSE_MS, then);
+    }
+
+    private boolean wasStoppedCleanly() {
+        return context.directories().online().stream().allMatch(LogDirectory::wasStoppedCleanly);
     }
 
     /** Tells the cluster which logs are missing or were restored from a backup. */

@@ -141,7 +141,7 @@ final class PendingShareFetch implements Purgatory.Waiting {
             var share = leader.find(request.groupId(), partition).or(() -> createOrPostpone(partition));
             var delivery = share.isEmpty() ? Optional.<Delivery>empty() : share.get().acquire(request.memberId(), room);
             delivery.ifPresent(taken -> deliveries.put(partition, taken));
-            return delivery.map(room::after).orElse(room);
+            return delivery.map(taken -> share.get().roomAfter(taken, room)).orElse(room);
         } catch (IOException e) {
             errors.put(partition, e instanceof DamagedFileException ? Errors.CORRUPT_MESSAGE : Errors.KAFKA_STORAGE_ERROR);
             return room;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -17,7 +18,6 @@ import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.PartitionListener;
 import minibroker.offset.CoordinatorLog;
-import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.record.BatchBuilder;
 import minibroker.record.BatchHeader;
@@ -54,7 +54,6 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
     private final Environment env;
     private final Configuration configuration;
     private final Supplier<MetadataImage> image;
-    private final Partitions partitions;
     private final Below below;
     private final int maxSize;
     private final Map<String, ShareGroup> groups = new TreeMap<>();
@@ -64,12 +63,11 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
 
     /** Becomes the state of the log. When its groups take {@code heapBytes}, it refuses new groups, members and partitions. */
     public ShareGroupCoordinator(EventLoop loop, Environment env, Configuration configuration, Supplier<MetadataImage> image,
-            Partitions partitions, Below below, long heapBytes) {
+            Below below, long heapBytes) {
         this.loop = loop;
         this.env = env;
         this.configuration = configuration;
         this.image = image;
-        this.partitions = partitions;
         this.below = below;
         this.maxSize = configuration.broker(image.get()).get(ShareGroupSettings.MAX_SIZE);
         this.freeHeapBytes = heapBytes;
@@ -214,22 +212,15 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         return state.truncatedTo(offset);
     }
 
-    /** A single broker keeps its leader epoch, so only the end of a log shows that a power cut has removed records. */
-    private List<ShareRecord> truncatedToOwnLogs(String groupId) {
-        var records = new ArrayList<ShareRecord>();
-        groups.get(groupId).states().forEach((partition, old) -> image().partition(partition.topicId(), partition.number())
-                .flatMap(partitions::find).filter(hosted -> hosted.leaderError(old.value().leaderEpoch()) == Errors.NONE)
-                .map(hosted -> hosted.log().offsets().logEndOffset()).filter(end -> end < old.value().state().endOffset())
-                .ifPresent(end -> records.add(old.with(new StoredState(old.value().stateEpoch(), old.value().leaderEpoch(),
-                        truncated(groupId, partition, end))))));
-        return records;
-    }
-
     @Override
     public void write(String groupId, Partition partition, StoredState state, Consumer<Errors> then) {
         var error = below.log().availability(groupId);
         if (error == Errors.NONE) {
             error = stored(groupId, partition).map(stored -> WriteFencing.error(stored, state)).orElse(Errors.FENCED_STATE_EPOCH);
+        }
+        if (error == Errors.NONE && groups.get(groupId).lastDeliveries.mustWait(partition, state.state(), image(),
+                ShareOptions.of(configuration, image(), groupId), TimeUnit.NANOSECONDS.toMillis(env.clock().nanos()))) {
+            error = Errors.OPERATION_NOT_ATTEMPTED;
         }
         if (error == Errors.NONE) {
             append(groupId, List.of(stateOf(groupId, partition).with(state)), then);
@@ -339,7 +330,6 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         groups.keySet().stream().filter(keys).toList().forEach(groupId -> {
             groups.get(groupId).start();
             addMissingBeginnings(groupId);
-            appendInBatches(groupId, truncatedToOwnLogs(groupId));
             forgetDeletedTopics(groupId);
         });
     }

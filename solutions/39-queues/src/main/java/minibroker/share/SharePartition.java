@@ -160,7 +160,10 @@ final class SharePartition {
         return options.readsCommitted() ? offsets.lastStableOffset() : offsets.highWatermark();
     }
 
-    /** Locks records for a member. The caller must {@link #confirm} the result before it sends it. */
+    /**
+     * Locks records for a member. The caller must {@link #confirm} the result before it sends it. A record's last delivery waits
+     * for a response that has nothing else.
+     */
     Optional<Delivery> acquire(String memberId, Room room) throws IOException {
         if (!prepare()) {
             return Optional.empty();
@@ -173,7 +176,8 @@ final class SharePartition {
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var delivery = next.first() < Math.min(next.end(), upToOffset) ? acquire(newLock(memberId), room, upToOffset)
+        var mustWait = !room.isUnused() && state.isBeforeLastDelivery(next.first(), options.limits());
+        var delivery = !mustWait && next.first() < Math.min(next.end(), upToOffset) ? acquire(newLock(memberId), room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
             storeIfNot(before);
@@ -192,6 +196,11 @@ final class SharePartition {
             report(e);
             throw e;
         }
+    }
+
+    /** Returns the room that a response has left after this delivery: none after a record's last one. */
+    Room roomAfter(Delivery taken, Room room) {
+        return taken.ranges().stream().anyMatch(this::hasNoDeliveryLeft) ? Room.NONE : room.after(taken);
     }
 
     /** The lock differs from all others, even from one of the same millisecond, so that it can be taken back alone. */

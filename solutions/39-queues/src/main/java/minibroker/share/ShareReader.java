@@ -30,10 +30,12 @@ final class ShareReader {
     /**
      * How much a fetch may still take.
      *
-     * @param isExact     false if it wants the rest of the batch in which it reaches {@code records}
-     * @param minOneBatch true if it takes the first batch even if that has more than {@code bytes}
+     * @param isExact  false if it wants the rest of the batch in which it reaches {@code records}
+     * @param isUnused true if it has no records yet. Then it takes the first batch even if that has more than {@code bytes}
      */
-    record Room(int records, boolean isExact, int bytes, boolean minOneBatch) {
+    record Room(int records, boolean isExact, int bytes, boolean isUnused) {
+        static final Room NONE = new Room(0, true, 0, false);
+
         Room after(Delivery taken) {
             return new Room(records - taken.records(), isExact, Math.max(0, bytes - taken.batches().size()), false);
         }
@@ -66,7 +68,7 @@ final class ShareReader {
 
     /** Call this once. After an exception, some records may have the lock. */
     Optional<Delivery> acquire(Lock lock, Room room, long upToOffset) throws IOException {
-        var slice = log.read(span.first(), room.bytes(), room.minOneBatch(), upToOffset);
+        var slice = log.read(span.first(), room.bytes(), room.isUnused(), upToOffset);
         if (slice.isEmpty()) {
             return Optional.empty();
         }

@@ -83,8 +83,8 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     }
 
     /**
-     * Returns the offsets from which the next fetch takes its records. With a limit above two, a record's last delivery has no
-     * other record of this partition. Otherwise, one that crashes each worker (a poison pill) would use up their deliveries.
+     * Returns the offsets from which the next fetch takes its records. A record's last delivery has no other record.
+     * Otherwise, one that crashes each worker (a poison pill) would use up their deliveries.
      */
     Span nextToDeliver(ShareLimits limits) {
         var first = startOffset;
@@ -92,10 +92,19 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
         for (var range : ranges) {
             if (range.state() != RecordState.AVAILABLE) {
                 first = range.first() == first ? range.end() : first;
-            } else if (limits.deliveries() > 2 && range.deliveries() == limits.deliveries() - 1) {
+            } else if (isBeforeLastDelivery(range, limits)) {
                 return new Span(first, Math.min(end, range.first() == first ? first + 1 : range.first()));
             }
         }
         return new Span(first, end);
+    }
+
+    /** Returns true if the record at this offset is available, and its next delivery is its last one. */
+    boolean isBeforeLastDelivery(long offset, ShareLimits limits) {
+        return count(offset, offset + 1, range -> isBeforeLastDelivery(range, limits)) > 0;
+    }
+
+    private static boolean isBeforeLastDelivery(RecordRange range, ShareLimits limits) {
+        return range.state() == RecordState.AVAILABLE && range.deliveries() == limits.deliveries() - 1;
     }
 }

@@ -80,7 +80,7 @@ class UncommittedChangesTest {
             var offsets = new OffsetCoordinator(here.env().clock(), log);
             var allKinds = new GroupCoordinator(here.loop(), here.env(), configuration.broker(IMAGE), offsets);
             offsets.begin(allKinds, here.loop(), configuration.broker(IMAGE));
-            groups = new ShareGroupCoordinator(here.loop(), here.env(), configuration, () -> IMAGE, partitions,
+            groups = new ShareGroupCoordinator(here.loop(), here.env(), configuration, () -> IMAGE,
                     new ShareGroupCoordinator.Below(log, offsets, allKinds), 1 << 20);
             partitions.leading(HOME, 0);
             log.leading(HOME, 0);

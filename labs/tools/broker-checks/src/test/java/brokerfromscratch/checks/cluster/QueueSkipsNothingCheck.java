@@ -172,7 +172,12 @@ class QueueSkipsNothingCheck {
         queue.join();
         queue.write(0, 30);
         assertThat(work(0, AcknowledgeType.RELEASE)).hasSize(30);
-        assertThat(work(0, AcknowledgeType.RELEASE)).as("with a limit of two, the last delivery is not alone").hasSize(30);
+        var client = queue.newClient(queue.leader(0));
+        for (int job = 0; job <= 30; job++) {                       // each fetch releases the previous one's only record
+            var released = Stream.of(job - 1).filter(offset -> offset >= 0)
+                    .map(offset -> ShareRequests.batch(offset, offset, AcknowledgeType.RELEASE)).toList();
+            ask(client, queue.requests(0).fetch("member", job, job < 30 ? 100 : 0, released));
+        }
         cluster.simulation.runFor(1_000);
 
         assertThat(warnings.lines()).hasSize(21).endsWith(
@@ -225,7 +230,7 @@ class QueueSkipsNothingCheck {
         cluster.simulation.runFor(4_000);
 
         assertThat(work(0, AcknowledgeType.RELEASE)).isEqualTo(jobs);
-        assertThat(work(0)).isEqualTo(jobs);
+        assertThat(Stream.of(work(0), work(0)).flatMap(List::stream)).isEqualTo(jobs);
     }
 
     private ClusterNode coordinator() {

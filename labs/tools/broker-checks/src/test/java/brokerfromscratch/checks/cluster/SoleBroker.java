@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import minibroker.Broker;
 import minibroker.BrokerConfig;
@@ -31,19 +32,25 @@ final class SoleBroker {
 
     private static final int PORT = 9092;
     private static final int PATIENCE_MS = 60_000;
-    private static final BrokerConfig CONFIG = BrokerConfig.of(Map.of("node.id", "1", "log.dirs", "on-a-simulated-disk",
+    private static final Map<String, String> SETTINGS = Map.of("node.id", "1", "log.dirs", "on-a-simulated-disk",
             "listeners", "PLAINTEXT://127.0.0.1:" + PORT, "transaction.state.log.num.partitions", "1",
             "log.cleaner.backoff.ms", "1000", "log.cleaner.io.buffer.size", "4096",
-            "log.flush.offset.checkpoint.interval.ms", "" + CHECKPOINT_INTERVAL_MS));
+            "log.flush.offset.checkpoint.interval.ms", "" + CHECKPOINT_INTERVAL_MS);
 
     final Simulation simulation;
     final SimNode server;
 
     private final SimNode laptop;
+    private final Map<String, String> settings = new TreeMap<>(SETTINGS);
     private SimClient client;
     private Broker broker;                   // null until it is ready
 
     SoleBroker(Simulation simulation) {
+        this(simulation, Map.of());
+    }
+
+    SoleBroker(Simulation simulation, Map<String, String> moreSettings) {
+        settings.putAll(moreSettings);
         this.simulation = simulation;
         this.server = simulation.addNode("server");
         this.laptop = simulation.addNode("laptop");
@@ -69,7 +76,7 @@ final class SoleBroker {
         broker = null;
         server.boot(node -> {
             try {
-                Broker.start(node.env(), node.loop(), CONFIG, ready -> broker = ready);
+                Broker.start(node.env(), node.loop(), BrokerConfig.of(settings), ready -> broker = ready);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
