@@ -143,6 +143,41 @@
     replaces: |
       return Optional.of(state.apply(Request.parse(request)));
 
+  - name: heap-bytes
+    file: Partition.java
+    from: "long heapBytes"
+
+  - name: heap-costs
+    file: Topics.java
+    from: "long OVERHEAD_BYTES"
+    to: "int LARGE_BYTES"
+
+  - name: append-copy
+    file: Topics.java
+    from: "long appendCopy("
+
+  - name: count-batches
+    file: Topics.java
+    from: "setBaseOffset(appendCopy("
+    replaces: |
+      return result.setBaseOffset(partition.append((MemoryRecords) data.records()));
+
+  - name: require-room
+    file: Topics.java
+    from: "void requireRoomFor("
+
+  - name: admit
+    file: Topics.java
+    from: "Request admit("
+    to: "long bytesToCreate("
+
+  - name: admit-changes
+    file: Broker.java
+    from: "case CREATE_TOPICS"
+    lines: 2
+    replaces: |
+      case CREATE_TOPICS, DELETE_TOPICS, PRODUCE -> cluster.commit(request);
+
   - name: intact-entries
     file: Journal.java
     from: "void findEntries()"

@@ -38,3 +38,6 @@
 
 14:
   36: [leaderless-partitions, no-leader]
+
+25:
+  33: [heap-bytes, heap-costs, append-copy, count-batches, require-room, admit, admit-changes]

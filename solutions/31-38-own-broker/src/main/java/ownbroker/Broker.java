@@ -61,7 +61,8 @@ final class Broker {
             case API_VERSIONS -> Versions.answer(request);
             case METADATA -> metadata.describe(request);
             case DESCRIBE_CONFIGS -> metadata.describeConfigs(request);
-            case CREATE_TOPICS, DELETE_TOPICS, PRODUCE -> cluster.commit(request);
+            case CREATE_TOPICS, DELETE_TOPICS, PRODUCE ->
+                cluster.commit(state.topics().admit(request));
             case INIT_PRODUCER_ID -> Topics.newProducerId();
             case LIST_OFFSETS -> reads.listOffsets(request);
             case FETCH -> reads.fetch(request);

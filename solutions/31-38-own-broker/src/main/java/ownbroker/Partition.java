@@ -14,6 +14,9 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** The records of one partition, in memory, and in the batches in which they arrived. */
 final class Partition {
+    /** Roughly how much of the heap the batches take. */
+    long heapBytes;
+
     private final NavigableMap<Long, MemoryRecords> byLastOffset = new TreeMap<>();
     private final Sequences sequences = new Sequences();
 

@@ -1,5 +1,6 @@
 package ownbroker;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +23,16 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.utils.Utils;
 
 /** The topics, and the requests that change them. Each part of a request can fail alone. */
 final class Topics {
     private static final int MAX_PARTITIONS = 1_000;
     private static final int BROKER_DECIDES = -1;
+    /** Generously, what Java's objects take for a partition, and for each batch. */
+    private static final long OVERHEAD_BYTES = 500;
+    /** From this size on, Java may reserve up to twice the memory that an array needs. */
+    private static final int LARGE_BYTES = 500_000;
 
     private final Map<String, List<Partition>> byName = new TreeMap<>();
 
@@ -100,10 +106,18 @@ final class Topics {
         var result = new PartitionProduceResponse().setIndex(data.index()).setLogStartOffset(0);
         try {
             var partition = partition(topic, data.index());
-            return result.setBaseOffset(partition.append((MemoryRecords) data.records()));
+            return result.setBaseOffset(appendCopy(partition, (MemoryRecords) data.records()));
         } catch (ApiException e) {
             return result.setBaseOffset(-1).setErrorCode(Errors.forException(e).code());
         }
+    }
+
+    /** The parsed batch is a view of its request, and would keep all of that in the heap. */
+    private static long appendCopy(Partition partition, MemoryRecords view) {
+        var bytes = view == null ? new byte[0] : Utils.toArray(view.buffer());
+        var offset = partition.append(MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)));
+        partition.heapBytes += OVERHEAD_BYTES + bytes.length * (bytes.length < LARGE_BYTES ? 1 : 2);
+        return offset;
     }
 
     /** Returns a random id, because a counter would begin again after each restart. */
@@ -122,5 +136,35 @@ final class Topics {
             response.responses().add(result);
         }
         return response;
+    }
+
+    /** Returns the request if it may enter the journal, which every node must then carry out. */
+    Request admit(Request request) {
+        if (request.body().data() instanceof CreateTopicsRequestData asked) {
+            requireRoomFor(asked.topics().stream().mapToLong(this::bytesToCreate).sum());
+        } else if (request.body().data() instanceof ProduceRequestData) {
+            requireRoomFor(request.bytes().length);
+        }
+        return request;
+    }
+
+    /** Throws if the topic lists the replicas of several partitions, because it would get one. */
+    private long bytesToCreate(CreatableTopic topic) {
+        if (topic.assignments().size() > 1) {
+            throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
+                "Every node stores every partition. Give only the number of partitions.");
+        }
+        var count = Math.min(Math.max(1, topic.numPartitions()), MAX_PARTITIONS);
+        return names().contains(topic.name()) ? 0 : count * OVERHEAD_BYTES;
+    }
+
+    /** Keeps half of the heap free for requests and responses. */
+    private void requireRoomFor(long bytes) {
+        var usedBytes = byName.values().stream().flatMap(List::stream)
+            .mapToLong(partition -> OVERHEAD_BYTES + partition.heapBytes).sum();
+        if (bytes > 0 && usedBytes + bytes > Runtime.getRuntime().maxMemory() / 2) {
+            throw Errors.POLICY_VIOLATION.exception(
+                "The broker's heap is full. Delete a topic, or give java a larger -Xmx.");
+        }
     }
 }

@@ -7,6 +7,9 @@ import static ownbroker.Requests.received;
 
 import java.io.IOException;
 import java.util.List;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -62,6 +65,31 @@ class ClientRequestsTest {
 
         assertThat(ask(Requests.produce(4)).errorCounts()).containsOnlyKeys(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThatThrownBy(() -> ask(Requests.produce(4).setAcks((short) 0))).hasMessageContaining("Disconnecting");
+    }
+
+    @Test
+    @DisplayName("refuses more partitions than fit in its heap, and writes nothing to its journal")
+    void tooManyPartitions() {
+        var request = new CreateTopicsRequestData();
+        for (long bytes = 0; bytes < Runtime.getRuntime().maxMemory(); bytes += 1_000_000) {
+            request.topics().add(new CreatableTopic().setName("topic-" + bytes).setNumPartitions(1_000));
+        }
+
+        assertThat(ask(request).errorCounts()).containsOnlyKeys(Errors.POLICY_VIOLATION);
+        assertThat(cluster.committed()).isEqualTo(1);
+    }
+
+    @Test
+    @DisplayName("refuses a list of replicas for several partitions, instead of creating one partition")
+    void replicaAssignment() {
+        var topic = new CreatableTopic().setName("alarms").setNumPartitions(-1);
+        List.of(0, 1, 2).forEach(index ->
+            topic.assignments().add(new CreatableReplicaAssignment().setPartitionIndex(index).setBrokerIds(List.of(1))));
+        var request = new CreateTopicsRequestData();
+        request.topics().add(topic);
+
+        assertThat(ask(request).errorCounts()).containsOnlyKeys(Errors.INVALID_REPLICA_ASSIGNMENT);
+        assertThat(state.topics().names()).containsExactly("readings");
     }
 
     @Test

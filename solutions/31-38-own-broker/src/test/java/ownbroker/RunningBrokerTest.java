@@ -2,17 +2,17 @@ package ownbroker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static ownbroker.Nodes.READINGS;
-import static ownbroker.Nodes.TIMEOUT;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,21 +53,35 @@ class RunningBrokerTest {
         }
     }
 
-    @Test
-    @DisplayName("ends when its heap is full, and names the fix")
-    void fullHeap() throws Exception {
-        try (var nodes = new Nodes(folder, 1).start(); var admin = nodes.admin()) {
+    @ParameterizedTest(name = "{0} nodes")
+    @ValueSource(ints = {1, 3})
+    @DisplayName("refuses records when its heap is full, starts again with all others, and has room after a deletion")
+    void fullHeap(int count) throws Exception {
+        try (var nodes = new Nodes(folder, count).start(); var admin = nodes.admin(); var producer = nodes.producer()) {
             Nodes.createTopic(admin, "readings", 1);
-            var producer = nodes.producer();
+            var offsets = new ArrayList<Long>();
+            assertThatThrownBy(() -> {
+                while (offsets.size() < 200) {
+                    offsets.add(producer.send(new ProducerRecord<>("readings", "x".repeat(530_000))).get().offset());
+                }
+            }).hasCauseInstanceOf(PolicyViolationException.class).hasMessageContaining("larger -Xmx");
 
-            for (int sent = 0; sent < 200 && nodes.process(1).isAlive(); sent++) {
-                var response = producer.send(new ProducerRecord<>("readings", "x".repeat(900_000)));
-                await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5))
-                    .until(() -> response.isDone() || !nodes.process(1).isAlive());
-            }
+            nodes.kill();
+            assertThat(nodes.start().readings().keySet()).isNotEmpty().containsExactlyElementsOf(offsets);
 
-            producer.close(Duration.ZERO);
-            assertThat(nodes.process(1).exitValue()).isEqualTo(1);
+            admin.deleteTopics(List.of("readings")).all().get();
+            Nodes.createTopic(admin, "alarms", 1);
+            assertThat(producer.send(new ProducerRecord<>("alarms", "x".repeat(530_000))).get().offset()).isZero();
+        }
+    }
+
+    @Test
+    @DisplayName("ends if one request is too large for its heap, and names the fix")
+    void outOfMemory() throws Exception {
+        try (var nodes = new Nodes(folder, 1).start()) {
+            catchThrowable(() -> nodes.send(1, new byte[70_000_000]));
+
+            assertThat(nodes.process(1).waitFor()).isEqualTo(1);
             assertThat(nodes.output(1)).contains("larger -Xmx");
         }
     }
