@@ -102,12 +102,15 @@ public final class DeleteRecordsHandler implements ApiHandler {
         return asked;
     }
 
-    /** Kafka's collection gets its final size, because it takes quadratic time to grow with consecutive keys. */
+    /**
+     * Kafka's collection takes quadratic time to grow if its keys are consecutive. It grows when it reaches the size that it was
+     * created for, so it gets room for one more.
+     */
     private static void addTopics(Set<TopicPartition> asked, DeleteRecordsResponseData data) {
         var counts = new LinkedHashMap<String, Integer>();
         asked.forEach(partition -> counts.merge(partition.topic(), 1, Integer::sum));
-        counts.forEach((topic, count) -> data.topics().add(
-                new DeleteRecordsTopicResult().setName(topic).setPartitions(new DeleteRecordsPartitionResultCollection(count))));
+        counts.forEach((topic, count) -> data.topics().add(new DeleteRecordsTopicResult().setName(topic)
+                .setPartitions(new DeleteRecordsPartitionResultCollection(count + 1))));
     }
 
     private DeleteRecordsPartitionResult delete(ApiContext context, String topic, DeleteRecordsPartition asked) {

@@ -23,17 +23,22 @@ import minibroker.wire.testkit.CapturedResponse;
 import minibroker.wire.testkit.TestApiContext;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @DisplayName("With more partitions than one turn may work on")
 class WideTopicTest {
@@ -104,6 +109,21 @@ class WideTopicTest {
 
         assertThat(logs.logs()).containsExactly(partitions.find(last).orElseThrow().log());
         assertThat(records()).isZero();
+    }
+
+    @Test
+    @Timeout(10)
+    @DisplayName("a DeleteRecords for 100,000 partitions does not take the minutes of quadratic work")
+    void manyDeletions() {
+        var topic = new DeleteRecordsTopic().setName("unknown").setPartitions(
+                IntStream.range(0, 100_000).mapToObj(i -> new DeleteRecordsPartition().setPartitionIndex(i)).toList());
+        var request = new DeleteRecordsRequest.Builder(new DeleteRecordsRequestData().setTopics(List.of(topic))).build();
+
+        new DeleteRecordsHandler(() -> image, partitions, DeletionGate.AT_ONCE)
+                .handle(TestApiContext.of(ApiKeys.DELETE_RECORDS, request.version()), request, reply);
+        laterTurns();
+
+        assertThat(reply.response().errorCounts()).isEqualTo(Map.of(Errors.UNKNOWN_TOPIC_OR_PARTITION, 100_000));
     }
 
     private void produce(int acks, Responder client) {
