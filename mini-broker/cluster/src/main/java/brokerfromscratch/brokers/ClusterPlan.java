@@ -148,10 +148,10 @@ public final class ClusterPlan {
         return this;
     }
 
-    /** Lets this node start when the others are ready, so that one of them is the first controller. */
+    /** Lets the other nodes found the cluster before this one starts, so that one of them is the first controller. */
     public ClusterPlan startingLast(int id) {
         latecomers = List.of(id);
-        return this;
+        return with(Map.of("controller.quorum.first.election.unanimous", "false"));
     }
 
     /** Returns the running cluster, or else leaves nothing behind. Its processes are killed at the latest when this JVM ends. */

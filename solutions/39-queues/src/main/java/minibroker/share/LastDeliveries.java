@@ -47,7 +47,8 @@ final class LastDeliveries {
     private static Set<Long> inFlight(ShareState state, ShareOptions options) {
         return state.ranges().stream()
                 .filter(range -> range.state() == RecordState.ACQUIRED && range.deliveries() >= options.limits().deliveries())
-                .flatMap(range -> LongStream.range(range.first(), range.end()).boxed()).collect(Collectors.toCollection(TreeSet::new));
+                .flatMap(range -> LongStream.range(range.first(), range.end()).boxed())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static int leaderOf(Partition partition, MetadataImage image) {
