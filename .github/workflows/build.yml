@@ -35,6 +35,9 @@ jobs:
           cache: maven
       # The image's Chromium is only unpacked, so AppArmor denies it a sandbox. Without it, the tests use Google Chrome.
       - run: sudo rm -f /usr/bin/chromium /usr/bin/chromium-browser
+      # For the sandbox of `lab grade`, which only the long command tests. Ubuntu's AppArmor would deny it a network of its own.
+      - if: contains(matrix.goals, 'long')
+        run: sudo apt-get update -q && sudo apt-get install -qy bubblewrap && sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: ./lab demo
       - run: mvn -B -ntp ${{ matrix.goals }}
       - if: failure()

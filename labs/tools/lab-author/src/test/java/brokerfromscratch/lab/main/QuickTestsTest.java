@@ -7,6 +7,7 @@ import brokerfromscratch.brokers.machine.Checkout;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.check.Sandbox;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
@@ -55,7 +56,7 @@ class QuickTestsTest {
     @BeforeAll
     static void open() throws IOException {
         tests = new RulesRun(REPOSITORY, Course.of(REPOSITORY).lab("36").check().withWork(folder), () -> OURS,
-            () -> NOW_MS.addAndGet(gapMs));
+            () -> NOW_MS.addAndGet(gapMs), Sandbox.NONE);
     }
 
     @AfterEach

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Runs checks. The learner's code runs in a separate process, which is reused for the next job. If that process ends, another one
@@ -29,6 +31,7 @@ public final class CheckEngine implements AutoCloseable {
     private CompletableFuture<RunnerProcess> spare;         // null if none was started
     private RunnerProcess inUse;                            // guarded by this; null between jobs
     private volatile boolean isAbandoned;
+    private volatile Sandbox sandbox = Sandbox.NONE;
 
     /**
      * @param commandJar  this command's own classes, without third-party ones
@@ -53,6 +56,12 @@ public final class CheckEngine implements AutoCloseable {
     public static CheckEngine open(Repository repository, Path folder) {
         TemporaryFiles.deleteIn(folder.resolve("tmp"));
         return new CheckEngine(LabClassPath.of(repository), repository.plainCommandJar(), folder, LIMIT_MS, Pauses.WALL_CLOCK);
+    }
+
+    /** Runs the code in this sandbox. Call it before the first job, and give all jobs the same folders. */
+    public CheckEngine in(Sandbox sandbox) {
+        this.sandbox = sandbox;
+        return this;
     }
 
     public LabReport check(CheckJob job) {
@@ -85,6 +94,10 @@ public final class CheckEngine implements AutoCloseable {
         var progress = new JobProgress(job, job.judge().limitMs(limitMs), listener, pauses);
         progress.takeOver(passed);
         isAbandoned = false;
+        if (sandbox.isOn()) {
+            var given = Stream.of(job.sources(), job.finished(), job.checks(), job.signatures(), job.work().resolve(WorkLock.FILE));
+            sandbox = sandbox.writing(job.work()).reading(given.filter(Objects::nonNull).toList());
+        }
         while (!progress.isOver() && !listener.isCancelled()) {
             var running = take(job, listener);
             begin(running);
@@ -131,7 +144,7 @@ public final class CheckEngine implements AutoCloseable {
         if (job.debug()) {
             var port = freePort();
             listener.waitsForDebugger(port);
-            return RunnerProcess.start(classPath, commandJar, folder, port);
+            return start(port);
         }
         while (runner != null || spare != null) {
             var waiting = runner != null ? runner : takeSpare();
@@ -141,14 +154,18 @@ public final class CheckEngine implements AutoCloseable {
             }
             waiting.close();
         }
-        return RunnerProcess.start(classPath, commandJar, folder, 0);
+        return start(0);
+    }
+
+    private RunnerProcess start(int debugPort) {
+        return RunnerProcess.start(Runner.class, classPath, commandJar, folder, debugPort, sandbox);
     }
 
     private RunnerProcess takeSpare() {
         try {
             return spare.join();
         } catch (CompletionException e) {
-            return RunnerProcess.start(classPath, commandJar, folder, 0);          // it throws an exception with the reason
+            return start(0);          // it throws an exception with the reason
         } finally {
             spare = null;
         }
@@ -178,7 +195,7 @@ public final class CheckEngine implements AutoCloseable {
     /** Starts another process in the background, for the next job or if the current process ends. */
     public void keepSpare() {
         if (spare == null) {
-            spare = CompletableFuture.supplyAsync(() -> RunnerProcess.start(classPath, commandJar, folder, 0));
+            spare = CompletableFuture.supplyAsync(() -> start(0));
         }
     }
 
@@ -186,7 +203,7 @@ public final class CheckEngine implements AutoCloseable {
     public void keepWarmSpare(CheckJob job) {
         if (spare == null) {
             spare = CompletableFuture.supplyAsync(() -> {
-                var fresh = RunnerProcess.start(classPath, commandJar, folder, 0);
+                var fresh = start(0);
                 try (var pauses = Pauses.fromNow(clockMs)) {
                     var rehearsal = new JobProgress(job.withWork(folder.resolve("rehearsal")).withOnly(Set.of("nothing")),
                         limitMs, new JobListener() {}, pauses);

@@ -39,6 +39,10 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
         return new OutsideRun(command, directory, step, untilRed, repeats);
     }
 
+    public OutsideRun in(Path folder) {
+        return new OutsideRun(command, folder.toAbsolutePath().toString(), firstStep, untilRed, repeats);
+    }
+
     public OutsideRun untilRed(boolean isUntilRed) {
         return new OutsideRun(command, directory, firstStep, isUntilRed, repeats);
     }

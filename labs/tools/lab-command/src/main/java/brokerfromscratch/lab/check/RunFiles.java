@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The files that a run depends on, as they were when it began. Other programs can delete or rebuild them at any time, and the
@@ -48,7 +50,8 @@ public final class RunFiles {
     /** @throws NotJudged if a test couldn't have created its files in this folder */
     static void requireRoomIn(Path folder) {
         try {
-            Files.delete(Files.write(Files.createTempFile(folder, "probe", null), new byte[PROBE_BYTES]));
+            var probe = folder.resolve("probe-" + UUID.randomUUID());
+            Files.delete(Files.write(probe, new byte[PROBE_BYTES], StandardOpenOption.CREATE_NEW));
         } catch (IOException e) {
             throw NotJudged.byDisk(e);
         }

@@ -1,10 +1,14 @@
 package brokerfromscratch.lab.check;
 
 import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -17,35 +21,43 @@ import java.util.function.Consumer;
 
 /**
  * The process in which the learner's code is compiled and run. {@link RunnerProcess} starts it. It receives requests and sends
- * events over a socket, because the learner's code may use standard output. When the socket is closed, this process ends.
+ * events over a socket, or over pipes in a {@link Sandbox}, because the learner's code may use standard output. When that
+ * connection is closed, this process ends.
  *
  * <pre>
- *   thread "requests"   reads the socket
+ *   thread "requests"   reads the connection
  *   thread "main"       compiles and runs checks
  *   thread "watchdog"   ends a check that takes too long
  * </pre>
  */
 public final class Runner {
-    private final Socket socket;
-    private final ObjectOutputStream out;           // guarded by itself
+    /** Stands in place of the port and the password. */
+    static final String PIPES = "pipes";
 
-    private Runner(Socket socket) throws IOException {
-        this.socket = socket;
-        this.out = new ObjectOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+    private final InputStream requested;
+    private final DataOutputStream out;             // guarded by itself
+
+    private Runner(InputStream in, OutputStream out) {
+        this.requested = in;
+        this.out = new DataOutputStream(new BufferedOutputStream(out));
     }
 
-    /** Runs checks. The arguments are a port and a password for the connection, and the class path of our own classes. */
+    /** Runs checks. The arguments are the class path of our own classes, and a port and a password for the connection. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var runner = connect(arguments);
-        var classPath = new LabClassPath(paths(System.getProperty("java.class.path")), paths(arguments[2]));
+        var classPath = new LabClassPath(paths(System.getProperty("java.class.path")), paths(arguments[0]));
         runner.serve(RunnerRequest.class, new CheckSession(classPath, runner::send, runner::end)::run);
     }
 
     public static Runner connect(String[] arguments) throws IOException {
         Locale.setDefault(Locale.ROOT);             // checks compare texts with numbers in them
-        var runner = new Runner(new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0])));
+        if (arguments[1].equals(PIPES)) {
+            return new Runner(new FileInputStream(Sandbox.PIPES.get(0)), new FileOutputStream(Sandbox.PIPES.get(1)));
+        }
+        var socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[1]));
+        var runner = new Runner(socket.getInputStream(), socket.getOutputStream());
         synchronized (runner.out) {
-            runner.out.writeUTF(arguments[1]);
+            runner.out.writeUTF(arguments[2]);
         }
         return runner;
     }
@@ -66,7 +78,7 @@ public final class Runner {
     }
 
     private void read(BlockingQueue<Object> requests) {
-        try (var in = new ObjectInputStream(socket.getInputStream())) {
+        try (var in = new ObjectInputStream(requested)) {
             while (true) {
                 requests.put(in.readObject());
             }
@@ -78,9 +90,7 @@ public final class Runner {
     public void send(RunnerMessage message) {
         synchronized (out) {
             try {
-                out.writeObject(message);
-                out.flush();
-                out.reset();
+                RunnerChannel.write(message, out);
             } catch (IOException e) {
                 end();
             }

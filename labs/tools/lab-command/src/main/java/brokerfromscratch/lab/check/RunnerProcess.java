@@ -4,14 +4,13 @@ import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.NotJudged;
-import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
+import java.io.InputStream;
 import java.io.Serializable;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,17 +30,16 @@ public final class RunnerProcess implements AutoCloseable {
 
     private final Process process;
     private final Output output;
-    private final Socket socket;
-    private final ObjectOutputStream requests;
-    private final ObjectInputStream messages;
+    private final RunnerChannel channel;
+    private final Closeable ending;
     private final RunFiles files = new RunFiles();
     private Path temporary;
 
     /** What the process prints without {@code System.out}. Only the beginning is kept, because there may be no end. */
     private record Output(CapturedOutput kept, Thread reader) {
-        static Output of(Process process) {
+        static Output of(InputStream printed) {
             var kept = new CapturedOutput();
-            return new Output(kept, Processes.readInBackground(() -> process.getInputStream().transferTo(kept)));
+            return new Output(kept, Processes.readInBackground(() -> printed.transferTo(kept)));
         }
 
         /** Returns the lines of a process that has ended. */
@@ -55,41 +53,54 @@ public final class RunnerProcess implements AutoCloseable {
         }
     }
 
-    private RunnerProcess(Process process, Output output, Socket socket, ObjectInputStream messages) throws IOException {
+    private RunnerProcess(Process process, Output output, RunnerChannel channel, Closeable ending) {
         this.process = process;
         this.output = output;
-        this.socket = socket;
-        this.messages = messages;
-        this.requests = new ObjectOutputStream(socket.getOutputStream());
+        this.channel = channel;
+        this.ending = ending;
     }
 
     /**
-     * Starts a process, and returns when it is connected.
+     * Starts a process, and returns when it can be asked.
      *
+     * @param main      {@link Runner}, or another class that uses one
      * @param folder    for its temporary files
      * @param debugPort the process waits for a debugger at this port; 0 for none
      */
-    static RunnerProcess start(LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
-        return start(Runner.class, classPath, commandJar, folder, debugPort);
-    }
-
-    /** The same with another main class, which uses a {@link Runner}. */
-    public static RunnerProcess start(Class<?> main, LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
+    public static RunnerProcess start(Class<?> main, LabClassPath classPath, Path commandJar, Path folder, int debugPort,
+            Sandbox sandbox) {
         Jdk.requireCompiler();
-        try (var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var password = UUID.randomUUID().toString();
+        try {
             var temporary = Files.createDirectories(folder.resolve("tmp"));
             var command = command(classPath, commandJar, temporary, debugPort);
-            command.addAll(List.of(main.getName(), String.valueOf(door.getLocalPort()), password,
-                ChildProcess.joined(classPath.ours())));
-            var process = new ProcessBuilder(command).directory(temporary.toFile()).redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            var started = connect(process, Output.of(process), door, password, debugPort != 0);
+            command.addAll(List.of(main.getName(), ChildProcess.joined(classPath.ours())));
+            var jars = Stream.concat(Stream.of(commandJar), classPath.all().stream()).toList();
+            var started = sandbox.isOn()
+                ? overPipes(command, temporary, sandbox.reading(jars).reading(classPath.brokerJar().stream().toList()))
+                : overSocket(command, temporary, debugPort != 0);
             started.temporary = temporary;
-            Stream.concat(Stream.of(temporary, commandJar), classPath.all().stream()).forEach(started.files::add);
+            Stream.concat(Stream.of(temporary), jars.stream()).forEach(started.files::add);
             return started;
         } catch (IOException e) {
             throw NotJudged.broken("its process cannot be started (" + e + ")");
+        }
+    }
+
+    /** A sandbox can't reach our ports. */
+    private static RunnerProcess overPipes(List<String> command, Path temporary, Sandbox sandbox) throws IOException {
+        command.add(Runner.PIPES);
+        var process = sandbox.writing(temporary).start(command, temporary);
+        return new RunnerProcess(process, Output.of(process.getErrorStream()),
+            new RunnerChannel(process.getInputStream(), process.getOutputStream()), () -> Sandbox.end(process));
+    }
+
+    private static RunnerProcess overSocket(List<String> command, Path temporary, boolean patiently) throws IOException {
+        try (var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var password = UUID.randomUUID().toString();
+            command.addAll(List.of(String.valueOf(door.getLocalPort()), password));
+            var process = new ProcessBuilder(command).directory(temporary.toFile()).redirectErrorStream(true).start();
+            process.getOutputStream().close();
+            return connect(process, Output.of(process.getInputStream()), door, password, patiently);
         }
     }
 
@@ -114,9 +125,12 @@ public final class RunnerProcess implements AutoCloseable {
             try {
                 var socket = door.accept();
                 socket.setTcpNoDelay(true);
-                var messages = new ObjectInputStream(new BufferedInputStream(socket.getInputStream()));
-                if (messages.readUTF().equals(password)) {
-                    return new RunnerProcess(process, output, socket, messages);
+                if (new DataInputStream(socket.getInputStream()).readUTF().equals(password)) {
+                    var channel = new RunnerChannel(socket.getInputStream(), socket.getOutputStream());
+                    return new RunnerProcess(process, output, channel, () -> {
+                        Processes.kill(process);
+                        socket.close();
+                    });
                 }
                 socket.close();
             } catch (SocketTimeoutException e) {
@@ -157,8 +171,7 @@ public final class RunnerProcess implements AutoCloseable {
     }
 
     public void ask(Serializable request) throws IOException {
-        requests.writeObject(request);
-        requests.flush();
+        channel.ask(request);
     }
 
     /**
@@ -168,12 +181,7 @@ public final class RunnerProcess implements AutoCloseable {
      * @throws IOException if the process has ended, or if there is no message in time
      */
     public RunnerMessage next(long patienceMs) throws IOException {
-        socket.setSoTimeout((int) patienceMs);
-        try {
-            return (RunnerMessage) messages.readObject();
-        } catch (ClassNotFoundException e) {
-            throw new IOException(e);
-        }
+        return channel.next(patienceMs);
     }
 
     /** Returns the exit code and the first line of output of a process that has ended. */
@@ -192,9 +200,8 @@ public final class RunnerProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        Processes.kill(process);
         try {
-            socket.close();
+            ending.close();
         } catch (IOException e) {
             throw new NotJudged("the process for your code cannot be stopped: " + e, e);
         }

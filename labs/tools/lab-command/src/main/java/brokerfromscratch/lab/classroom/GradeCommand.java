@@ -9,6 +9,7 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.Sandbox;
 import brokerfromscratch.lab.check.WorkLock;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
@@ -30,14 +31,17 @@ import picocli.CommandLine.Parameters;
 @Command(name = "grade", description = {
     "Grades hand-in files, zip files, clones, or a download from Moodle or Canvas, and adds the results to a grade book.",
     "It writes tables as CSV and as a page, with everyone's totals, plus one feedback page per person.",
-    GradeCommand.WARNING,
+    "The code runs in a sandbox, which needs Linux and bubblewrap. Without one, nothing runs unless you add --trust.",
     "Each submission runs in its own process, with 256 MB of heap and 10 s for each check (30 s for the moment).",
     "If it's interrupted, run the same command to resume. The exit code is 3 if something must be run again.",
     "Example: ./lab grade ../week-1 --lab 31 --tasks --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
-    static final String WARNING = "This runs other people's code as you: it can read your files and use your network.%n"
-        + "To prevent that, see \"Grade in a container\" in book/grading.adoc.";
-
+    private static final String UNPROTECTED = "This runs other people's code as you: it can read your files and use your network.%n";
+    private static final String NO_SANDBOX = """
+        nothing was graded, because hand-ins run in a sandbox, and there is none here (%s). Choose one of these:
+          %s
+          On any system, use Docker: see "Grade in a container" in book/grading.adoc.
+          If you trust everybody, add --trust. Their code can then read and change your files, and use your network""";
     private static final String OUT = Inbox.OUT;
 
     @Parameters(paramLabel = "FOLDER",
@@ -74,6 +78,9 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(names = "--again", description = "Discard the saved results and run everything again.")
     private boolean again;
 
+    @Option(names = "--trust", description = "Run the code without a sandbox. It can then read and change your files.")
+    private boolean trust;
+
     /** What the arguments name. It's checked first, so that a mistake in them creates no folder for a grade book. */
     private record Input(Course course, CourseLab only, ExtraChecks extra, Roster people, boolean isEncodingGuessed, Inbox inbox,
         List<Path> sent) {}
@@ -81,7 +88,15 @@ public final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
-        return grade(repository, Terminal.ofThisProcess(), SubmissionRunner.Engines.of(repository));
+        return grade(repository, Terminal.ofThisProcess(), new SubmissionRunner.FreshEngines(repository, sandbox()));
+    }
+
+    private Sandbox sandbox() throws IOException {
+        try {
+            return trust ? Sandbox.NONE : Sandbox.find();
+        } catch (LabException none) {
+            throw new LabException(NO_SANDBOX.formatted(none.getMessage(), Sandbox.INSTALL), none);
+        }
     }
 
     int grade(Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
@@ -125,7 +140,7 @@ public final class GradeCommand implements Callable<Integer> {
                 runner.stop();
                 files.close();
             }));
-            terminal.say("%s%nYou can stop with Ctrl-C. Run the same command again to continue.%n", WARNING.formatted());
+            terminal.say("%sYou can stop with Ctrl-C. Run the same command again to continue.%n", trust ? UNPROTECTED.formatted() : "");
             var submissions = input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked"));
             var scorers = scorers(submissions, input.extra, runner, terminal);
             scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
@@ -152,7 +167,8 @@ public final class GradeCommand implements Callable<Integer> {
     /** Returns the command that counts the tasks of the same submissions for another lab. */
     private String commandFor(String otherLab) {
         return LearnerContext.type("grade", OperatingSystem.quotedForShell(folder.toString()), "--lab", otherLab.substring(0, 2),
-            "--tasks --out", OperatingSystem.quotedForShell(out.toString())) + (withOptional ? " --with-optional" : "");
+            "--tasks --out", OperatingSystem.quotedForShell(out.toString())) + (withOptional ? " --with-optional" : "")
+            + (trust ? " --trust" : "");
     }
 
     private static List<Integer> stretchSteps(Course course, String folderOfLab) {

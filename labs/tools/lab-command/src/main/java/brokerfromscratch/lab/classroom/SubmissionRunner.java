@@ -8,7 +8,9 @@ import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Sandbox;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.OwnBrokerLab;
@@ -47,13 +49,20 @@ final class SubmissionRunner {
     interface Engines {
         LabReport with(Path folder, Function<CheckEngine, LabReport> run);
 
-        /** Opens a new engine each time, so that no two submissions share a process. */
-        static Engines of(Repository repository) {
-            return (folder, run) -> {
-                try (var engine = CheckEngine.open(repository, folder)) {
-                    return run.apply(engine);
-                }
-            };
+        /** Returns the sandbox for the quick tests. */
+        default Sandbox sandbox() {
+            return Sandbox.NONE;
+        }
+    }
+
+    /** Opens a new engine each time, so that no two submissions share a process. */
+    record FreshEngines(Repository repository, Sandbox sandbox) implements Engines {
+
+        @Override
+        public LabReport with(Path folder, Function<CheckEngine, LabReport> run) {
+            try (var engine = CheckEngine.open(repository, folder).in(sandbox)) {
+                return run.apply(engine);
+            }
         }
     }
 
@@ -102,9 +111,10 @@ final class SubmissionRunner {
         }
         var folder = Files.createTempDirectory(work, "run");
         var home = folder.resolve("labs").resolve(lab.home().getFileName());        // so that messages have the usual paths
+        var judge = ours.judge() instanceof OutsideRun outside ? outside.in(folder.resolve("tmp")) : ours.judge();
         var job = new CheckJob(ours.lab(), TextFiles.writeAll(home.resolve("src/main/java"), sources), ours.finished(),
             TextFiles.writeAll(home.resolve("src/test/java"), checks), ours.signatures(), home.resolve("target/lab"), only,
-            Set.of(), ours.moment(), false, null, ours.judge());
+            Set.of(), ours.moment(), false, null, judge);
         try {
             return save(outcomeOf(engines.with(folder, engine -> run.apply(engine, job)), job), file);
         } finally {
@@ -124,7 +134,7 @@ final class SubmissionRunner {
         try {
             var sent = TextFiles.writeAll(folder.resolve("sent"), sources);
             record.writeTo(sent);
-            var judge = new TaskJudge(lab, sent, Map.of(), folder);
+            var judge = new TaskJudge(lab, sent, Map.of(), folder).in(engines.sandbox());
             var hasFinished = judge.test();
             return save(new Tasks(judge.results(), !hasFinished), file);
         } finally {

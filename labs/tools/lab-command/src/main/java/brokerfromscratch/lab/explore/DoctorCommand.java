@@ -10,10 +10,12 @@ import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Jdk;
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.RunningClusters;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.Sandbox;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -37,7 +39,8 @@ import org.xml.sax.helpers.DefaultHandler;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = {
-    "Tests a lab, JShell and Maven, checks Java, disk space, the port and the proxy, and explains how to fix any problems.",
+    "Tests a lab, JShell and Maven, checks Java, disk space, the port, the proxy and the sandbox for grading.",
+    "It explains how to fix any problems.",
     "It works offline and doesn't change your code or progress. The exit code is 1 if the labs can't run."})
 public final class DoctorCommand implements Callable<Integer> {
     /** The README and the workflow name it, too. All other texts say "17 or newer". */
@@ -47,8 +50,8 @@ public final class DoctorCommand implements Callable<Integer> {
     private static final String ACTIVE_PROXY =
         "/settings/proxies/proxy[normalize-space(host) and translate(normalize-space(active), 'FALSE', 'false') != 'false']";
 
-    /** WARN: there may be a problem later. FAIL: the labs cannot work. */
-    enum Level { OK, WARN, FAIL }
+    /** NOTE: it doesn't concern a learner. WARN: there may be a problem later. FAIL: the labs cannot work. */
+    enum Level { OK, NOTE, WARN, FAIL }
 
     /** @param help how to solve the problem; empty if there is none */
     record Finding(Level level, String about, String found, String help) {}
@@ -65,7 +68,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var findings = new ArrayList<>(trials(repository));
         Maven.ownJava().flatMap(DoctorCommand::javaOfMaven).ifPresent(findings::add);
         findings.addAll(
-            List.of(offline(repository, ConnectJars.areDownloaded()), disk(freeMb),
+            List.of(offline(repository, ConnectJars.areDownloaded()), disk(freeMb), sandbox(),
                 port(9092, RunningClusters.of(repository).inWords()),
                 proxy(System.getenv(), Path.of(System.getProperty("user.home"), ".m2", "settings.xml"))));
         return show(findings, terminal);
@@ -171,6 +174,17 @@ public final class DoctorCommand implements Callable<Integer> {
                 "The lab command works without them. " + (Files.exists(repository.bundledRepository())
                     ? "If ~/.m2/settings.xml has <mirrorOf>*</mirrorOf>, change * to external:*"
                     : "For the IDE, run: mvn \"-Dlab.jars\" -pl :testkit -am install"));
+        }
+    }
+
+    /** Only an instructor needs one, so its absence is no warning. */
+    private static Finding sandbox() throws IOException {
+        try {
+            Sandbox.find();
+            return new Finding(Level.OK, "sandbox", "works, so grade can run hand-ins", "");
+        } catch (LabException none) {
+            return new Finding(Level.NOTE, "sandbox", "none, which matters only for grade: " + none.getMessage(),
+                Sandbox.INSTALL + ". book/grading.adoc has other ways.");
         }
     }
 

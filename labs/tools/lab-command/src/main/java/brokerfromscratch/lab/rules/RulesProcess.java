@@ -9,6 +9,7 @@ import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.RunFiles;
 import brokerfromscratch.lab.check.RunnerMessage;
 import brokerfromscratch.lab.check.RunnerProcess;
+import brokerfromscratch.lab.check.Sandbox;
 import brokerfromscratch.lab.check.TemporaryFiles;
 import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.rules.QuickTest.Result;
@@ -37,16 +38,18 @@ final class RulesProcess implements AutoCloseable {
     private final LabClassPath classPath;
     private final Path testSources;
     private final Path work;
+    private final Sandbox sandbox;
     private RunnerProcess runner;                   // null until one is needed
     private List<Path> program = List.of();
     private RunFiles programFiles = new RunFiles();
     private List<Place> staticFields = List.of();
 
-    RulesProcess(Repository repository, LabClassPath classPath, Path testSources, Path work) {
+    RulesProcess(Repository repository, LabClassPath classPath, Path testSources, Path work, Sandbox sandbox) {
         this.repository = repository;
         this.classPath = classPath;
         this.testSources = testSources;
         this.work = work;
+        this.sandbox = sandbox;
     }
 
     /** Returns the first error, if there is one. */
@@ -144,7 +147,8 @@ final class RulesProcess implements AutoCloseable {
             close();
         }
         if (!isRunning()) {
-            runner = RunnerProcess.start(RulesSession.class, classPath, repository.plainCommandJar(), work, 0);
+            runner = RunnerProcess.start(RulesSession.class, classPath, repository.plainCommandJar(), work, 0,
+                sandbox.isOn() ? sandbox.writing(work).reading(List.of(testsFromOutside())) : sandbox);
             loadTests();
         }
     }
@@ -161,14 +165,29 @@ final class RulesProcess implements AutoCloseable {
         }
     }
 
+    /** All hand-ins share the compiled tests, so no sandbox may write them. */
+    private Path testsFromOutside() throws IOException {
+        if (!Files.isDirectory(placeOfTests())) {
+            try (var ours = new RulesProcess(repository, classPath, testSources, work.resolveSibling("ours"), Sandbox.NONE)) {
+                ours.start();
+            }
+        }
+        return placeOfTests();
+    }
+
     /** The tests know no class of the learner, so all runs share their classes until a test or a jar changes. */
-    private Path compiledTests() throws IOException {
+    private Path placeOfTests() {
         var jars = classPath.thirdParty().stream().map(jar -> jar.getFileName().toString()).toList();
-        var cache = Files.createDirectories(repository.root().toAbsolutePath().resolve("target/lab/quick-tests"));
-        var classes = cache.resolve(Fingerprint.of(testSources) + "-" + Integer.toHexString(jars.hashCode()));
+        return repository.root().toAbsolutePath().resolve("target/lab/quick-tests")
+            .resolve(Fingerprint.of(testSources) + "-" + Integer.toHexString(jars.hashCode()));
+    }
+
+    private Path compiledTests() throws IOException {
+        var classes = placeOfTests();
         if (Files.isDirectory(classes)) {
             return classes;
         }
+        var cache = Files.createDirectories(classes.getParent());
         TemporaryFiles.deleteIn(cache);
         var fresh = Files.createTempDirectory(cache, "compiling");
         var problem = compile(testSources, classPath.thirdParty(), fresh);

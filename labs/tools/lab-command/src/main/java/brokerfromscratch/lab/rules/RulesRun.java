@@ -8,6 +8,7 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabClassPath;
 import brokerfromscratch.lab.check.Pauses;
 import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Sandbox;
 import brokerfromscratch.lab.check.TemporaryFiles;
 import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.pieces.Piece;
@@ -58,11 +59,11 @@ public final class RulesRun implements AutoCloseable {
      * @param pieces is called often, and first on another thread, so that reading them overlaps with the first compilation
      */
     public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces) {
-        this(repository, job, pieces, Pauses.WALL_CLOCK);
+        this(repository, job, pieces, Pauses.WALL_CLOCK, Sandbox.NONE);
     }
 
-    /** The same with another clock for {@link Pauses}. */
-    public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces, LongSupplier clockMs) {
+    /** The same with another clock for {@link Pauses}, or in a sandbox that can read the sources. */
+    public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces, LongSupplier clockMs, Sandbox sandbox) {
         CompletableFuture.runAsync(pieces::get);
         var classPath = LabClassPath.of(repository);
         this.repository = repository;
@@ -70,7 +71,7 @@ public final class RulesRun implements AutoCloseable {
         this.clockMs = clockMs;
         libraries = classPath.forOwnBroker();
         work = newFolderIn(job.work().toAbsolutePath().resolve("rules"));
-        process = new RulesProcess(repository, classPath, job.checks().resolve(PACKAGE.replace('.', '/')), work);
+        process = new RulesProcess(repository, classPath, job.checks().resolve(PACKAGE.replace('.', '/')), work, sandbox);
     }
 
     private static Path newFolderIn(Path parent) {

@@ -3,6 +3,8 @@ package brokerfromscratch.lab.tasks;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.check.Pauses;
+import brokerfromscratch.lab.check.Sandbox;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Given;
@@ -39,6 +41,7 @@ public final class TaskJudge {
     private final Map<String, TaskResult> tested = new HashMap<>();         // by id
     private final Set<String> broken = new HashSet<>();                     // paths of the files that ours stand in for
     private ReaderProject project;                                          // null if the sources exceed our limits
+    private Sandbox sandbox = Sandbox.NONE;
     private String whyUnread;
     private String whyUntested = "its test did not finish";
 
@@ -63,6 +66,12 @@ public final class TaskJudge {
         tasks = lab.pieces().tasks().stream().filter(task -> task.lab() <= Integer.parseInt(lab.lab())).toList();
     }
 
+    /** Runs the code in this sandbox. */
+    public TaskJudge in(Sandbox sandbox) {
+        this.sandbox = sandbox.reading(List.of(work));
+        return this;
+    }
+
     /**
      * Runs the quick tests of the tasks that the reader has written. Returns false if they could not finish, for example because
      * the run was paused or the computer is busy.
@@ -84,7 +93,8 @@ public final class TaskJudge {
     /** Tests some of the reader's answers, and returns those that pass. */
     List<Piece> solvedOf(List<Piece> written) throws IOException {
         if (!written.isEmpty()) {
-            try (var tests = new RulesRun(lab.repository(), lab.check().withWork(work), lab::pieces)) {
+            try (var tests = new RulesRun(lab.repository(), lab.check().withWork(work), lab::pieces, Pauses.WALL_CLOCK,
+                    sandbox)) {
                 test(tests, written);
             }
         }

@@ -1,0 +1,160 @@
+package brokerfromscratch.lab.check;
+
+import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.LabException;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/**
+ * Confines somebody else's code with bubblewrap. It sees the JDK, the system's libraries, {@code /bin/sh} for pausing a broker,
+ * and the paths that are added here. It has no variables, no terminal, and only a loopback of its own. All its processes end
+ * with the first one, or with this JVM. Immutable.
+ *
+ * <p>The code can put links into a writable folder, so <b>never open a file there</b>, other than a new one. It can't replace
+ * the folder itself, or any other path that is added here, because each is a mount point.
+ */
+public final class Sandbox {
+
+    /** For the learner's own code, and for trusted code. */
+    public static final Sandbox NONE = new Sandbox(null, new TreeMap<>());
+
+    public static final String INSTALL = "On Linux, install bubblewrap, for example with: sudo apt install bubblewrap";
+
+    /** Where the confined process finds its standard input and output. Its own are empty, and go to its standard error. */
+    static final List<String> PIPES = List.of("/proc/self/fd/3", "/proc/self/fd/4");
+
+    private static final String MOVE_PIPES = "exec \"$@\" 3<&0 4>&1 0</dev/null 1>&2";
+    private static final String READ = "--ro-bind-try";
+    private static final String WRITE = "--bind";
+    private static final List<String> ISOLATION = List.of("--unshare-all", "--cap-drop", "ALL", "--new-session",
+        "--die-with-parent", "--hostname", "localhost", "--setenv", "LC_ALL", "C.UTF-8", "--proc", "/proc", "--dev", "/dev",
+        "--tmpfs", "/tmp");
+    private static final List<String> SYSTEM = List.of("/bin/sh", "/etc/ld.so.cache", "/lib", "/lib64", "/usr/lib", "/usr/lib64");
+    /** For {@code --die-with-parent}, the parent is the thread that has started the process. This one never ends. */
+    private static final Executor PARENT = Executors.newSingleThreadExecutor(task -> {
+        var thread = new Thread(task, "sandboxes");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private final Path bwrap;                           // null for none
+    private final SortedMap<Path, String> mounts;       // a folder comes before its content
+
+    private Sandbox(Path bwrap, SortedMap<Path, String> mounts) {
+        this.bwrap = bwrap;
+        this.mounts = mounts;
+    }
+
+    /**
+     * Returns a sandbox in which Java has just started.
+     *
+     * @throws LabException with the reason, if this computer has none
+     */
+    public static Sandbox find() throws IOException {
+        return find(System.getenv().getOrDefault("PATH", ""));
+    }
+
+    static Sandbox find(String searchPath) throws IOException {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw new LabException("it needs Linux");
+        }
+        var sandbox = new Sandbox(bwrapIn(searchPath).orElseThrow(() -> new LabException("bubblewrap isn't installed")),
+            new TreeMap<>()).reading(SYSTEM.stream().map(Path::of).toList()).reading(jdk());
+        var trial = Processes.run(sandbox.builder(Processes.java("-version"), Path.of("/")));
+        if (trial.exitCode() != 0) {
+            throw new LabException("bubblewrap can't start Java: " + trial.output().lines().findFirst().orElse("no reason given"));
+        }
+        return sandbox;
+    }
+
+    private static Optional<Path> bwrapIn(String searchPath) {
+        return Arrays.stream(searchPath.split(File.pathSeparator)).map(folder -> Path.of(folder, "bwrap"))
+            .filter(Path::isAbsolute).filter(Files::isExecutable).findFirst();
+    }
+
+    /** A distribution keeps parts of its JDK elsewhere, such as the settings in {@code /etc}, and links to them. */
+    private static List<Path> jdk() throws IOException {
+        var home = Path.of(System.getProperty("java.home"));
+        var paths = new ArrayList<>(List.of(home));
+        try (var all = Files.walk(home)) {
+            for (var link : all.filter(Files::isSymbolicLink).toList()) {
+                paths.add(link.resolveSibling(Files.readSymbolicLink(link)).normalize());
+            }
+        }
+        return paths.stream().filter(path -> path.equals(home) || isElsewhere(path, home)).toList();
+    }
+
+    private static boolean isElsewhere(Path path, Path home) {
+        return Stream.concat(SYSTEM.stream().map(Path::of), Stream.of(home)).noneMatch(path::startsWith);
+    }
+
+    public boolean isOn() {
+        return bwrap != null;
+    }
+
+    /** Returns a sandbox that can also read these files and folders, if they exist. */
+    public Sandbox reading(Collection<Path> paths) {
+        return with(paths, READ);
+    }
+
+    /** Returns a sandbox that can also change the content of this folder. */
+    public Sandbox writing(Path folder) {
+        return with(List.of(folder), WRITE);
+    }
+
+    private Sandbox with(Collection<Path> paths, String access) {
+        var more = new TreeMap<>(mounts);
+        paths.forEach(path -> more.put(path.toAbsolutePath().normalize(), access));
+        return new Sandbox(bwrap, more);
+    }
+
+    /** Starts a confined program, which reads and writes {@link #PIPES}. */
+    Process start(List<String> command, Path directory) throws IOException {
+        var builder = builder(command, directory);
+        try {
+            return CompletableFuture.supplyAsync(() -> start(builder), PARENT).join();
+        } catch (CompletionException e) {
+            throw new IOException(e.getCause().getMessage(), e);
+        }
+    }
+
+    private static Process start(ProcessBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private ProcessBuilder builder(List<String> command, Path directory) {
+        var words = new ArrayList<>(List.of("/bin/sh", "-c", MOVE_PIPES, "sh", bwrap.toString()));
+        words.addAll(ISOLATION);
+        mounts.forEach((path, access) -> words.addAll(List.of(access, path.toString(), path.toString())));
+        words.addAll(List.of("--remount-ro", "/", "--chdir", directory.toAbsolutePath().toString(), "--"));
+        words.addAll(command);
+        var builder = new ProcessBuilder(words).directory(new File("/"));
+        builder.environment().clear();                  // bubblewrap's own process is visible inside, with its variables
+        return builder;
+    }
+
+    /** Ends a confined program. Its first process ends after all others, and bubblewrap waits for that one. */
+    static void end(Process process) {
+        process.children().forEach(ProcessHandle::destroyForcibly);
+        Processes.awaitOrKill(process, 2);
+    }
+}
