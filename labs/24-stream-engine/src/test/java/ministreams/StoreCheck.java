@@ -1,6 +1,7 @@
 package ministreams;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
@@ -8,11 +9,13 @@ import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 @Step(2)
 @DisplayName("Step 2: Log each change")
@@ -83,6 +86,16 @@ class StoreCheck {
     private void expectRows(String facts) {
         expect("the row of storm", store.get("storm")).toBe("2", facts);
         expect("the row of rain", store.get("rain")).toBe(null, facts);
+        expect("whether rain is a key in the store", keepsKey("rain"))
+            .ifGot(true, "the deleted key is still in the map, with the value null. So the store would only ever grow.")
+            .toBe(false, facts);
+    }
+
+    /** For get, a key with the value null looks like a deleted one. */
+    private boolean keepsKey(String key) {
+        return ReflectionSupport.streamFields(Store.class, field -> field.getName().equals("rows"), TOP_DOWN)
+            .map(field -> ReflectionSupport.tryToReadFieldValue(field, store).toOptional().orElse(null))
+            .anyMatch(value -> value instanceof Map<?, ?> rows && rows.containsKey(key));
     }
 
     @RandomCheck

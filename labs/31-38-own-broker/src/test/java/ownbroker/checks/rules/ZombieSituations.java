@@ -58,7 +58,7 @@ final class ZombieSituations extends GroupPlay {
 
     private void commitAsTool() {
         tell("A tool commits with an empty member id and generation -1.");
-        commit(null, "", NO_GENERATION, members.isEmpty() ? EnumSet.of(Errors.NONE) : refusals(),
+        commit(null, "", NO_GENERATION, EnumSet.of(members.isEmpty() ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID),
             members.isEmpty() ? "The operator must be able to rewind a group that has stopped."
                 : "A member's next commit would silently undo the operator's change.");
     }
@@ -68,8 +68,7 @@ final class ZombieSituations extends GroupPlay {
         // Generations begin again at 1 after a restart, so a stranger's may be higher than the group's.
         var claimed = Math.max(1, generation + dice.oneOf(-2, -1, 0, 0, 1, 5));
         tell("%s commits with generation %d.", former == null ? "A member from before a restart" : former, claimed);
-        commit(null, former == null ? "monitor-earlier" : former.id(), claimed,
-            members.isEmpty() ? refusals() : EnumSet.of(Errors.UNKNOWN_MEMBER_ID),
+        commit(null, former == null ? "monitor-earlier" : former.id(), claimed, EnumSet.of(Errors.UNKNOWN_MEMBER_ID),
             "This consumer is no member, and could overwrite the progress of others. It must join as a new member.");
     }
 

@@ -45,7 +45,8 @@ class ZombieTest extends GroupScenario {
     @DisplayName("a tool may commit only while nobody reads")
     void tool() {
         stableGroup(TASK, "Anna");
-        expectRefused(commitAsTool(), "Anna's next commit would silently undo the operator's change.");
+        expect("the error", Errors.UNKNOWN_MEMBER_ID, commitAsTool(),
+            "Anna's next commit would silently undo the operator's change. Both errors apply, because a tool is no member.");
         expectRefused(commit("Anna", -1), "Without a generation, you can't tell under which plan she has read.");
         leave("Anna");
         expect("the error", Errors.NONE, commitAsTool(), "The operator must be able to rewind a group that has stopped.");
@@ -59,7 +60,7 @@ class ZombieTest extends GroupScenario {
         leave("Ben");
         join("Anna");
         leave("Anna");
-        expectRefused(commit("Ben", 1), "Ben would overwrite Anna's last commit.");
+        expect("the error", Errors.UNKNOWN_MEMBER_ID, commit("Ben", 1), "Ben would overwrite Anna's last commit.");
     }
 
     @Test

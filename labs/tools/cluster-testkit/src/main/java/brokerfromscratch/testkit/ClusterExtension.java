@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -94,15 +95,17 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
         @Override
         public void beforeEach(ExtensionContext context) {
             if (cluster instanceof BrokerCluster nodes) {
-                ProgramWatch.watch(context, () -> nodes.brokers().stream().filter(Broker::hasDied).findFirst().map(this::death));
+                ProgramWatch.watch(context, () -> nodes.brokers().stream().flatMap(each -> failureOf(each).stream()).findFirst());
             }
         }
 
-        private AssertionError death(Broker broker) {
+        private Optional<AssertionError> failureOf(Broker broker) {
+            var hasDied = broker.hasDied();
             try {
-                return ProgramWatch.died("the broker", broker.lastWords(Integer.MAX_VALUE));
+                var log = broker.lastWords(Integer.MAX_VALUE);
+                return hasDied ? Optional.of(ProgramWatch.died("the broker", log)) : ProgramWatch.failedRequest(log);
             } catch (IOException e) {
-                return new AssertionError("the broker has died, and its log cannot be read", e);
+                return Optional.of(new AssertionError("the broker has died, and its log cannot be read", e)).filter(any -> hasDied);
             }
         }
 

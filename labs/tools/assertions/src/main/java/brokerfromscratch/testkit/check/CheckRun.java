@@ -2,8 +2,8 @@ package brokerfromscratch.testkit.check;
 
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +15,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -41,8 +42,14 @@ public final class CheckRun {
 
     private CheckRun() {}
 
-    /** Describes the checks of a class before they run. Returns a map for each check, in the order of {@code methods}. */
+    /**
+     * Describes the checks of a class before they run, including those that it inherits. Returns a map for each check, in the
+     * order of {@code methods}.
+     */
     public static List<Map<String, Object>> plan(Class<?> type, List<String> methods) {
+        if (Modifier.isAbstract(type.getModifiers())) {
+            return List.of();                   // its checks run in the classes that extend it
+        }
         var step = type.getAnnotation(Step.class);
         var plan = new ArrayList<Map<String, Object>>();
         for (var method : inOrder(type, methods)) {
@@ -59,8 +66,7 @@ public final class CheckRun {
     }
 
     private static List<Method> inOrder(Class<?> type, List<String> methods) {
-        return Arrays.stream(type.getDeclaredMethods())
-            .filter(method -> !method.isSynthetic() && AnnotationSupport.isAnnotated(method, Testable.class))
+        return AnnotationSupport.findAnnotatedMethods(type, Testable.class, HierarchyTraversalMode.TOP_DOWN).stream()
             .sorted(InSourceOrder.by(methods))
             .toList();
     }

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * Fails a {@link Moment} as soon as a broker has died, with the broker's exception. A stock client would retry for a minute or
  * two, and then report only a timeout, so the check's thread is interrupted.
  *
- * <p>A broker in this JVM is noticed by its uncaught exception. A process must be added with {@link #watch}.
+ * <p>It also fails if the code for a request has thrown, although the broker survives that. A broker in this JVM is noticed by
+ * its uncaught exception and its log. A process must be added with {@link #watch}.
  */
 public final class ProgramWatch implements InvocationInterceptor {
     private static final long PERIOD_MS = 500;
@@ -36,6 +37,11 @@ public final class ProgramWatch implements InvocationInterceptor {
         var quoted = output.stream().skip(exception.orElse(Math.max(0, output.size() - LINES_SHOWN))).limit(LINES_SHOWN)
             .collect(Collectors.joining("\n"));
         return new AssertionError(program + " has died: " + quoted.replaceFirst("^Caused by: ", "").replace("\t", "  "));
+    }
+
+    /** Returns the failure for a broker that has logged an exception in a request. */
+    public static Optional<AssertionError> failedRequest(List<String> output) {
+        return FailedRequests.in(output);
     }
 
     private static WatchedCheck of(ExtensionContext context) {
@@ -67,9 +73,14 @@ public final class ProgramWatch implements InvocationInterceptor {
             Thread.UncaughtExceptionHandler ours = (thread, failure) -> threadDied(thread, failure, handler);
             Thread.setDefaultUncaughtExceptionHandler(ours);
             timer.scheduleWithFixedDelay(() -> interruptIfDead(waiting, ours), PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+            var errors = System.err;
+            var logged = new FailedRequests(errors);
+            programs.add(logged::first);
+            System.setErr(logged);
             try {
                 check.proceed();
             } finally {
+                System.setErr(errors);
                 timer.shutdown();
                 end(handler);
             }

@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
     "Checks your code for a lab. It shows the first failing check, one line per step, and which requirements are met.",
     "In labs 32 to 38, the earlier labs' checks follow the moment.",
     "Task by task and at a terminal, leave out NN to check only your lab.",
-    "The exit code is 0 if all core steps are green and no moment has failed, 1 if not, 2 after a usage error,",
+    "The exit code is 0 if all core steps are green and no moment or quick test has failed, 1 if not, 2 after a usage error,",
     "and 3 if there is no result, for example because the computer is busy.",
     "Examples: ./lab check 02, ./lab check 02 3, ./lab check 02 --all, ./lab check --mine"})
 public final class CheckCommand implements Callable<Integer> {
@@ -147,12 +147,43 @@ public final class CheckCommand implements Callable<Integer> {
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
             }
-            if (route.isPresent()) {
+            var isRefuted = isGreen(report) && failsQuickTest(lab, context);
+            if (route.isPresent() && !isRefuted) {
                 route.get().testGreenAnswers(report);
             }
-            live.conclude(report, isGreen(report));
-            return isGreen(report) ? 0 : ResultsFile.isFor(report) ? 1 : NotJudged.EXIT_CODE;
+            var isGreen = isGreen(report) && !isRefuted;
+            live.conclude(report, isGreen);
+            return isGreen ? 0 : isRefuted || ResultsFile.isFor(report) ? 1 : NotJudged.EXIT_CODE;
         }
+    }
+
+    /** A client can't see every fault, such as a missing {@code force}. The quick tests fit only the book's design. */
+    private boolean failsQuickTest(CourseLab checked, LearnerContext context) throws IOException {
+        if (!(checked instanceof OwnBrokerLab lab) || !isOfProject() || context.hasPace(Pace.DESIGN)) {
+            return false;
+        }
+        var tasks = tasksOfStep(lab);
+        if (tasks != null && tasks.isEmpty()) {
+            return false;
+        }
+        var passed = Passed.of(context);
+        try (var tests = new RulesRun(context.repository(), lab.check(), lab::pieces)) {
+            var report = tasks == null ? tests.ofLab(lab.sourceRoot(), Integer.parseInt(lab.lab()))
+                : tests.ofTasks(lab.sourceRoot(), tasks);
+            passed.note(report);
+            var failed = report.verdicts().stream().filter(verdict -> verdict.kind() == Verdict.Kind.FAILED).toList();
+            if (!failed.isEmpty()) {
+                context.terminal().say("%nKafka's clients notice nothing, but a quick test finds a fault:%n");
+                new RulesReport(report.problem(), failed).lines().forEach(line -> context.terminal().say("%s", line));
+            }
+            return !failed.isEmpty();
+        }
+    }
+
+    /** Returns null if no step was chosen. */
+    private List<Piece> tasksOfStep(OwnBrokerLab lab) {
+        return step == null ? null : lab.pieces().of(Integer.parseInt(lab.lab()), lab.file().step(step).number()).stream()
+            .filter(Piece::isTask).toList();
     }
 
     /** Returns the checks that a plain {@code lab check NN} needn't repeat, and says so. */
@@ -189,8 +220,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
         var job = jobFor(lab);
         var number = Integer.parseInt(lab.lab());
-        var tasks = step == null ? null
-            : lab.pieces().of(number, job.lab().step(step).number()).stream().filter(Piece::isTask).toList();
+        var tasks = tasksOfStep(lab);
         if (tasks != null && tasks.isEmpty()) {
             terminal.say("Step %d has no task. For the quick tests of the whole lab: %s", step,
                 LearnerContext.type("check", lab.lab(), RulesRun.OPTION));

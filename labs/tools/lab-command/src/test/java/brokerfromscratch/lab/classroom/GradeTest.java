@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.SmallLab;
+import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -99,6 +100,28 @@ class GradeTest {
 
         assertThatThrownBy(() -> ExtraChecks.in(folder.resolve("unused"), Course.of(small.repository())))
             .hasMessageContaining("must end with Check");
+    }
+
+    @Test
+    @DisplayName("names a nested class of checks, and runs the checks that a class inherits")
+    void nestedAndInherited() throws IOException {
+        var check = SmallClass.check("MineCheck", 1, 1);
+        small.write("nested/MineCheck.java", check.replaceFirst("}\\s*$", "@org.junit.jupiter.api.Nested class Empty { } }"));
+        small.write("inherited/MineCheck.java", check.replace("class MineCheck", "class MineCheck extends Shared"));
+        small.write("inherited/Shared.java", "package minibroker.segment;\n"
+            + "abstract class Shared { @org.junit.jupiter.api.Test void inherited() { } }");
+        var course = Course.of(small.repository());
+
+        assertThatThrownBy(() -> ExtraChecks.in(folder.resolve("nested"), course))
+            .hasMessageContaining("Empty in MineCheck.java would not run");
+        try (var engine = SmallLab.engine(folder, LIMIT_MS)) {
+            var runner = new SubmissionRunner((any, run) -> run.apply(engine), folder, folder.resolve("saved"));
+            var extra = ExtraChecks.in(folder.resolve("inherited"), course).byLab().values().iterator().next();
+
+            assertThat(runner.rehearsal(small.lab(), small.lab().answerKey().finished(), extra).checks())
+                .filteredOn(each -> each.status() == Status.PASSED).extracting(Outcome.Check::name)
+                .containsExactly("MineCheck.answers", "MineCheck.inherited");
+        }
     }
 
     private static int grade(SubmissionRunner.Engines engines) throws Exception {
