@@ -60,7 +60,7 @@ final class SubmissionRunner {
 
         @Override
         public LabReport with(Path folder, Function<CheckEngine, LabReport> run) {
-            try (var engine = CheckEngine.open(repository, folder).in(sandbox)) {
+            try (var engine = CheckEngine.open(repository, folder).in(sandbox.reading(List.of(repository.zooKeeperJar())))) {
                 return run.apply(engine);
             }
         }
