@@ -109,8 +109,7 @@ public final class RunnerProcess implements AutoCloseable {
         entries.add(commandJar);
         var command = Processes.java("-Xmx256m", "-XX:-OmitStackTraceInFastThrow",
             "-XX:ReservedCodeCacheSize=240m",       // as with both JIT compilers; a full cache makes the JVM compile code again
-            "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
-            "-Dorg.slf4j.simpleLogger.log.minibroker.wire.ClientConnection=error");     // a moment looks for failed requests
+            "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off");
         if (debugPort != 0) {
             command.add("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:" + debugPort);
         }
