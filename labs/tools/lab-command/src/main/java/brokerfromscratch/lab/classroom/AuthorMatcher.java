@@ -1,28 +1,27 @@
 package brokerfromscratch.lab.classroom;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
- * Decides whose work a submission is, in the same way over all weeks: by the roster, or else by its name.
+ * Decides whose work a submission is, by the roster of its lab, or else by its name.
  *
  * <p><b>Invariant:</b> two senders with the same name are never taken for one person. If the roster cannot tell them apart, each
  * one gets the platform's number after the name.
  */
 final class AuthorMatcher {
-    private final NameIndex roster = new NameIndex();
-    private final NameIndex rosterWithStrokes = new NameIndex();     // without the bare names
     private final NameIndex others = new NameIndex();
-    private final PartnerMatcher pairs;
-    private final Set<String> namesakes;
-    private final Set<String> bareNamesakes;
+    private final Map<String, PartnerMatcher> byLab = new HashMap<>();
+    private final Map<String, String> namesakes;                    // the first lab in which several senders have a name
+    private final Map<String, String> twins;                        // the same, apart from accents and strokes
+    private final UnaryOperator<String> spelling;
     private final Map<String, Grade> firstOfCanvasId = new HashMap<>();
-    private final Map<Grade.Origin, Match> matches = new HashMap<>();
+    private final Map<List<Object>, Match> matches = new HashMap<>();
 
     /**
      * @param people  one, or the members of a pair or team
@@ -55,27 +54,33 @@ final class AuthorMatcher {
         }
     }
 
-    AuthorMatcher(Roster known, List<Grade> grades, NameRules rules) {
-        known.people().forEach(roster::add);
-        known.people().forEach(rosterWithStrokes::add);
-        pairs = new PartnerMatcher(roster, others, rules);
-        if (rules != NameRules.RELEASE_22) {
-            known.people().forEach(roster::addBare);
-            pairs.inheritAliasesOfPieces(grades);
-        }
-        namesakes = namesakes(grades, Names::plain);
-        bareNamesakes = namesakes(grades, Names::bare);
-        var ofPairs = grades.stream().map(Grade::origin).filter(pairs::isPair).distinct().toList();
-        var senders = grades.stream().filter(each -> each.origin().fromPlatform() || !ofPairs.contains(each.origin())).toList();
+    AuthorMatcher(Rosters known, List<Grade> grades, NameRules rules) {
+        grades.forEach(grade -> byLab.computeIfAbsent(grade.teamsOf(),
+            lab -> PartnerMatcher.of(known.of(lab), others, rules, grades)));
+        spelling = rules == NameRules.RELEASE_25 ? Names::exact : Names::plain;
+        namesakes = namesakes(grades, spelling);
+        twins = namesakes(grades, Names::bare);
+        var byPair = grades.stream().collect(Collectors.partitioningBy(grade -> pairs(grade).isPair(grade.origin())));
+        var senders = grades.stream().filter(each -> each.origin().fromPlatform() || !pairs(each).isPair(each.origin())).toList();
         senders.stream().filter(grade -> !isCanvas(grade.origin())).forEach(this::findSender);
-        ofPairs.forEach(pairs::introduce);
+        byPair.get(true).forEach(grade -> pairs(grade).introduce(grade.origin()));
         senders.forEach(this::findSender);                          // Canvas comes last, because its names are the worst to read
-        matches.replaceAll((origin, sender) -> ofPairs.contains(origin) ? sender : withOtherName(origin, sender));
-        ofPairs.forEach(origin -> matches.put(origin, withPartners(origin, matches.getOrDefault(origin, Match.NOBODY))));
+        var bySender = new HashMap<>(matches);
+        byPair.get(false).forEach(grade -> matches.put(key(grade), withOtherName(grade.origin(), bySender.get(key(grade)))));
+        byPair.get(true).forEach(grade ->
+            matches.put(key(grade), withPartners(grade, bySender.getOrDefault(key(grade), Match.NOBODY))));
+    }
+
+    private static List<Object> key(Grade grade) {
+        return List.of(grade.origin(), grade.lab(), grade.teamsOf());
+    }
+
+    private PartnerMatcher pairs(Grade grade) {
+        return byLab.get(grade.teamsOf());
     }
 
     private void findSender(Grade grade) {
-        matches.computeIfAbsent(grade.origin(), origin -> inRoster(origin).orElseGet(() -> other(grade)));
+        matches.computeIfAbsent(key(grade), any -> inRoster(grade).orElseGet(() -> other(grade)));
     }
 
     private static Match withOtherName(Grade.Origin origin, Match sender) {
@@ -85,26 +90,28 @@ final class AuthorMatcher {
     }
 
     /** Under anonymous grading, the names in a file stay hidden for as long as that of its sender does. */
-    private Match withPartners(Grade.Origin origin, Match sender) {
+    private Match withPartners(Grade grade, Match sender) {
+        var origin = grade.origin();
         var isHidden = origin.sender().hidesName() && Names.isSame(sender.people().get(0), origin.sender().label());
         return isHidden ? sender.withNote("This file is from a pair and counts for both once the roster names its sender.")
-            : pairs.match(origin, sender);
+            : pairs(grade).match(origin, sender);
     }
 
-    Match of(Grade.Origin origin) {
-        return matches.get(origin);
+    Match of(Grade grade) {
+        return matches.getOrDefault(key(grade), Match.NOBODY);
     }
 
-    /** Returns the keys that the names of several senders have. */
-    private static Set<String> namesakes(List<Grade> grades, UnaryOperator<String> key) {
-        var namesakes = new HashSet<String>();
+    /** Returns the keys that the names of several senders have, each with the first lab in which that's known. */
+    private static Map<String, String> namesakes(List<Grade> grades, UnaryOperator<String> key) {
+        var namesakes = new HashMap<String, String>();
         var ids = new HashMap<String, String>();
         for (var grade : grades.stream().filter(each -> each.origin().fromPlatform()).toList()) {
             var origin = grade.origin();
             var whereIdsStay = isCanvas(origin) ? "" : grade.download();
             var id = origin.sender().id();
             if (!ids.computeIfAbsent(whereIdsStay + "/" + key.apply(origin.name()), any -> id).equals(id)) {
-                namesakes.add(key.apply(origin.name()));
+                namesakes.merge(key.apply(origin.name()), grade.filing() == null ? "" : grade.teamsOf(),
+                    BinaryOperator.minBy(String::compareTo));
             }
         }
         return namesakes;
@@ -114,26 +121,31 @@ final class AuthorMatcher {
         return origin.sender().platform() == Sender.Platform.CANVAS;
     }
 
-    private boolean isAmbiguous(Grade.Origin origin) {
-        return origin.fromPlatform() && (origin.sender().hidesName() || namesakes.contains(Names.plain(origin.name())));
+    /** A namesake who joins the class later doesn't cast doubt on the weeks before. */
+    private static boolean isShared(Map<String, String> firstLabs, String key, Grade grade) {
+        return grade.origin().fromPlatform() && firstLabs.containsKey(key) && firstLabs.get(key).compareTo(grade.teamsOf()) <= 0;
     }
 
-    private Optional<Match> inRoster(Grade.Origin origin) {
-        var index = origin.fromPlatform() && bareNamesakes.contains(Names.bare(origin.name())) ? rosterWithStrokes : roster;
-        var named = isCanvas(origin) ? index.namedInCanvas(origin.name()) : index.named(origin.name());
+    private boolean isAmbiguous(Grade grade) {
+        return grade.origin().sender().hidesName() && grade.origin().fromPlatform()
+            || isShared(namesakes, spelling.apply(grade.origin().name()), grade);
+    }
+
+    private Optional<Match> inRoster(Grade grade) {
+        var origin = grade.origin();
+        var roster = pairs(grade).roster();
+        var named = (isCanvas(origin) ? roster.namedInCanvas(origin.name()) : roster.named(origin.name())).stream()
+            .filter(person -> !isShared(twins, Names.bare(origin.name()), grade)
+                || person.allNames().anyMatch(name -> Names.isSpelledAs(name, origin.name()))).toList();
         var withId = isCanvas(origin) ? roster.get("id", origin.sender().id()) : List.<Roster.Person>of();
+        // Only a typed name is in doubt, because a platform has the same spelling as its roster.
+        var lookalikes = origin.fromPlatform() ? List.<Roster.Person>of() : roster.withLookalikes(named, origin.name());
         return known(one(roster.get("alias", Names.plain(origin.sender().label()))), "")
             .or(() -> known(one(named.stream().filter(withId::contains).toList()), ""))
-            .or(() -> known(isAmbiguous(origin) ? List.of() : one(named), "").map(match -> withLookalikes(origin, match)))
+            .or(() -> known(isAmbiguous(grade) ? List.of() : one(named), "")
+                .map(match -> new Match(match.people, true, "", Doubt.about(match.people.get(0), lookalikes, ""))))
             .or(() -> known(roster.get("team", Names.plain(origin.name())), ""))
             .or(() -> known(named.isEmpty() ? one(withId) : List.of(), "Found by the id; Canvas has " + origin.name() + "."));
-    }
-
-    /** Only a typed name is in doubt, because a platform has the same spelling as its roster. */
-    private Match withLookalikes(Grade.Origin origin, Match match) {
-        var fitting = roster.withLookalikes(roster.named(origin.name()), origin.name());
-        return origin.fromPlatform() ? match
-            : new Match(match.people, match.isKnown, match.note, Doubt.about(match.people.get(0), fitting, ""));
     }
 
     private static List<Roster.Person> one(List<Roster.Person> found) {
@@ -148,7 +160,8 @@ final class AuthorMatcher {
     private Match other(Grade grade) {
         var origin = grade.origin();
         var label = origin.sender().label();
-        if (isAmbiguous(origin)) {
+        var roster = pairs(grade).roster();
+        if (isAmbiguous(grade)) {
             return new Match(List.of(label), false, "The name doesn't identify anyone. In a roster, enter " + label
                 + " in this person's Alias column.", Doubt.about(label, roster.named(origin.name()), label));
         }
@@ -158,14 +171,8 @@ final class AuthorMatcher {
             others.add(Roster.Person.named(name));
         }
         var shown = seen.isEmpty() ? name : seen.get(0).shown();
-        return new Match(List.of(shown), false, whyUnknown(name), Doubt.about(shown, roster.named(name), label));
-    }
-
-    private String whyUnknown(String name) {
-        if (roster.isEmpty()) {
-            return "";
-        }
-        return roster.named(name).size() > 1 ? "Several people in the roster have this name." : "Not in the roster.";
+        var why = roster.named(name).size() > 1 ? "Several people in the roster have this name." : "Not in the roster.";
+        return new Match(List.of(shown), false, roster.isEmpty() ? "" : why, Doubt.about(shown, roster.named(name), label));
     }
 
     /** The id stays when somebody changes their name between two downloads. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * A bulk download of a learning platform, sorted by person.
  *
  * <p><b>Invariant:</b> each person gets one submission for each lab in which they have written, or else one with the reason.
+ * Hand-in files of different weeks stay apart.
  *
  * @param uploads by the folder of the download and the label of the sender
  * @param rest    the files that belong to nobody
@@ -75,9 +76,12 @@ record Download(Map<String, Upload> uploads, FileListing rest) {
             return List.of(Submission.rejected("", parts.get(0).sheet(), parts.get(0).lab(), why));
         }
         var notes = rejected.stream().map(part -> "Not graded: " + rejection(part) + ".").toList();
-        var byLab = new LinkedHashMap<CourseLab, Submission>();
-        parts.stream().filter(part -> part.rejection() == null).sorted(Comparator.comparing(part -> part.sheet().time()))
-            .forEach(part -> byLab.merge(part.lab(), part, Submission::updatedBy));
+        var graded = parts.stream().filter(part -> part.rejection() == null)
+            .sorted(Comparator.comparing(part -> part.sheet().time())).toList();
+        var hasSeveralWeeks = graded.stream().flatMap(part -> part.madeFor().stream()).distinct().count() > 1;
+        var byLab = new LinkedHashMap<List<String>, Submission>();
+        graded.forEach(part -> byLab.merge(List.of(part.labName(), part.madeFor().filter(any -> hasSeveralWeeks)
+            .orElse(part.lab().lab())), part, Submission::updatedBy));
         return byLab.values().stream().map(each -> each.withNotes(notes)).toList();
     }
 

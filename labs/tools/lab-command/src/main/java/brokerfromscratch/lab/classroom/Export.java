@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,8 +56,33 @@ record Export(Kind kind, List<String> header, List<String> pointsPossible, Map<S
         return rows.get(person).stream().skip(position).findFirst().orElse("");
     }
 
+    /** Returns what the platform knows a person by, which stays when their name changes. */
+    String keyOf(String person) {
+        return Stream.of(kind == Kind.CANVAS ? Column.ID : Column.ALIAS, Column.PARTICIPANT, Column.ID)
+            .map(column -> cell(person, column)).filter(cell -> !cell.isEmpty()).findFirst().orElse(person);
+    }
+
+    /** Returns the grade that a person had for a lab at the time of this export. */
+    Optional<BigDecimal> gradeOf(String person, String lab) {
+        return kind == Kind.MOODLE_WORKSHEET ? number(cell(person, Column.GRADE))
+            : assignmentOf(lab).flatMap(position -> number(cell(person, position)));
+    }
+
+    /** Returns the points that a lab's assignment is worth, if this export has them. */
+    Optional<BigDecimal> maximumOf(String person, String lab) {
+        var cell = kind == Kind.MOODLE_WORKSHEET ? Optional.of(cell(person, Column.MAX_GRADE))
+            : assignmentOf(lab).flatMap(position -> pointsPossible.stream().skip(position).findFirst());
+        return cell.flatMap(Export::number).filter(max -> max.signum() > 0);
+    }
+
+    /** Both platforms write decimals, in the instructor's language. So the last point or comma is the decimal one. */
+    private static Optional<BigDecimal> number(String cell) {
+        return Optional.of(cell.replaceAll(" |[.,](?=.*[.,])", "").replace(',', '.'))
+            .filter(text -> text.matches("\\d+(\\.\\d+)?")).map(BigDecimal::new);
+    }
+
     /**
-     * Returns the position of a lab's assignment in Canvas, if exactly one title fits best. If there is a "Lab 1", the numbers
+     * Returns the position of a lab's assignment, if exactly one title fits best. If there is a "Lab 1", the numbers
      * probably count weeks, so "Lab 2" need not be lab 02.
      */
     Optional<Integer> assignmentOf(String lab) {
@@ -69,11 +95,12 @@ record Export(Kind kind, List<String> header, List<String> pointsPossible, Map<S
             .filter(found -> found.size() == 1).map(found -> found.get(0));
     }
 
-    /** The title of an assignment ends with its id, in brackets. */
+    /** In Canvas, the title of an assignment ends with its id, in brackets. In Moodle, it ends with the kind of number. */
     private List<Integer> assignments(String words) {
         var fits = Pattern.compile(words).asPredicate();
-        return IntStream.range(0, header.size()).filter(i -> header.get(i).matches(".*\\(\\d+\\)")
-            && fits.test(String.join(" ", Names.plainWords(header.get(i).replaceAll("\\(\\d+\\)$|,", " "))))).boxed().toList();
+        var end = kind == Kind.MOODLE ? "\\((Real|Punkte|Brut)\\)" : "\\(\\d+\\)";
+        return IntStream.range(0, header.size()).filter(i -> header.get(i).matches(".*" + end)
+            && fits.test(String.join(" ", Names.plainWords(header.get(i).replaceAll(end + "$|,", " "))))).boxed().toList();
     }
 
     /** Returns true if a sender has their number in this worksheet. Moodle gives them another one in each assignment. */

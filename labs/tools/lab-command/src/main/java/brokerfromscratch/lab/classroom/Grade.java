@@ -7,8 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,10 +24,12 @@ import java.util.stream.Stream;
  * @param notes    which its author may read, too
  * @param tasks    of this lab and those before it; empty outside labs 31 to 38, and in an older grade book
  * @param counted  the tasks that earn its points, if {@link TaskMarks} has made it; otherwise empty. They are never saved
+ * @param filing   null in a row that was graded into a grade book of schema 1
  */
 record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
         List<String> notes, Copies copies, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> counted) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> counted,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Filing filing) {
     /** The key of the moment in {@link #scores}. */
     static final int MOMENT = 0;
 
@@ -90,6 +94,11 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
             return sender.platform() != Sender.Platform.NONE;
         }
 
+        /** Returns true if both are the same hand-in, wherever it lies. */
+        boolean isSameWork(Origin other) {
+            return name.equals(other.name) && time.equals(other.time) && Objects.equals(hash, other.hash);
+        }
+
         /** Returns the folder or download in which it was found. */
         String place() {
             return folder + "/" + file.substring(0, file.lastIndexOf('/') + 1);
@@ -113,7 +122,11 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
 
     Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
             List<String> notes, Copies copies) {
-        this(origin, lab, state, scores, stretch, failures, notes, copies, List.of(), List.of());
+        this(origin, lab, state, scores, stretch, failures, notes, copies, List.of(), List.of(), null);
+    }
+
+    static Grade missing(String lab) {
+        return without(Origin.NONE, lab, State.MISSING, "nothing was handed in");
     }
 
     static Grade without(Origin origin, String lab, State state, String why) {
@@ -121,27 +134,73 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     }
 
     Grade withStretch(List<Integer> steps) {
-        return new Grade(origin, lab, state, scores, steps, failures, notes, copies, tasks, counted);
+        return new Grade(origin, lab, state, scores, steps, failures, notes, copies, tasks, counted, filing);
     }
 
     Grade withNotes(List<String> first) {
         var all = Stream.concat(first.stream(), notes.stream()).toList();
-        return new Grade(origin, lab, state, scores, stretch, failures, all, copies, tasks, counted);
+        return new Grade(origin, lab, state, scores, stretch, failures, all, copies, tasks, counted, filing);
+    }
+
+    Grade with(Filing newFiling) {
+        return new Grade(origin, lab, state, scores, stretch, failures, notes, copies, tasks, counted, newFiling);
+    }
+
+    /** Returns this grade without the points of some of the tasks that count. */
+    Grade withOpen(Predicate<TaskResult> which, String why) {
+        var lost = counted.stream().filter(which).toList();
+        UnaryOperator<List<TaskResult>> opened = all -> all.stream().map(task -> !lost.contains(task) ? task
+            : new TaskResult(task.id(), task.step(), task.method(), TaskResult.State.OPEN, why)).toList();
+        return lost.isEmpty() ? this
+            : new Grade(origin, lab, state, scores, stretch, failures, notes, copies, opened.apply(tasks),
+                opened.apply(counted), filing);
     }
 
     Grade withChecksOf(Grade other) {
-        return new Grade(origin, lab, other.state, other.scores, other.stretch, other.failures, notes, copies, tasks, counted);
+        return new Grade(origin, lab, other.state, other.scores, other.stretch, other.failures, notes, copies, tasks, counted,
+            filing);
     }
 
     /** Returns this grade without the results of its checks. */
     Grade showing(State newState, List<String> why, List<TaskResult> newCounted) {
-        return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted);
+        return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted, filing);
     }
 
     /** Returns a grade for an earlier lab, with the tasks up to that lab. */
     Grade asEarlier(String other) {
-        return new Grade(origin, other, state, Map.of(), List.of(), List.of(), List.of("From the hand-in for lab " + lab + "."),
-            Copies.NONE, tasks.stream().filter(task -> task.lab().compareTo(other) < 0).toList(), List.of());
+        return new Grade(origin, other, state == State.RUN_AGAIN ? state : State.BY_TASKS, Map.of(), List.of(), List.of(),
+            List.of("From the hand-in for lab " + lab + "."), Copies.NONE,
+            tasks.stream().filter(task -> task.lab().compareTo(other) < 0).toList(), List.of(), Filing.claimed(labNumber()));
+    }
+
+    /** Returns {@code 02}, or an empty text if the lab isn't known. */
+    String labNumber() {
+        return lab.isEmpty() ? "" : lab.substring(0, 2);
+    }
+
+    /** Returns the number of the lab that the file was made for. A row without a filing knows only an earlier one. */
+    String madeFor() {
+        return filing != null ? filing.madeFor() : noteOnLab().replaceAll("\\D", "");
+    }
+
+    @JsonIgnore
+    boolean isForItsLab() {
+        return madeFor().isEmpty() || madeFor().equals(labNumber());
+    }
+
+    Filing.Use use() {
+        return filing == null ? Filing.Use.ALWAYS : filing.use();
+    }
+
+    /** Returns the number of the lab whose roster says who made the file. */
+    String teamsOf() {
+        return filing == null ? labNumber() : filing.teamsOf();
+    }
+
+    /** Returns true if there was nothing to check. */
+    @JsonIgnore
+    boolean isRejected() {
+        return state == State.NOT_GRADED && !hasResults();
     }
 
     /** Returns true if its checks or its quick tests have run. */
@@ -169,9 +228,9 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
             : Optional.of(new Score("", (int) TaskResult.count(shown, TaskResult.State.SOLVED), shown.size()));
     }
 
-    /** Returns a text that is the same for all people in one download. The next week's can have the same name. */
+    /** Returns a text that is the same for all people in one download. Another week's can lie in the same place. */
     String download() {
-        return lab + " " + origin.place();
+        return lab + " " + teamsOf() + " " + origin.place();
     }
 
     /** Returns the note that says how much of a small broker is our code, or an empty text. */
@@ -180,7 +239,7 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     }
 
     /** Returns the note that names the earlier lab for which the file was made, or an empty text. */
-    String madeFor() {
+    String noteOnLab() {
         return notes.stream().filter(note -> note.startsWith(MADE_FOR)).findFirst().orElse("");
     }
 

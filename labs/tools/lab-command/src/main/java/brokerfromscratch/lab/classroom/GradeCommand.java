@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.classroom;
 
-import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.LocalPaths;
@@ -9,11 +8,11 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.check.WorkLock;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.project.Pace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +46,13 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(names = "--lab", paramLabel = "NN", description = "Grade only this lab (default: every lab that has work in it).")
     private String lab;
 
-    @Option(names = "--tasks", description = "In labs 31 to 38, give one point for each solved task, and skip the checks. "
-        + "A task that we filled in earns nothing.")
-    private boolean byTasks;
+    @Option(names = "--tasks", negatable = true, description = "In labs 31 to 38, give one point for each solved task, and skip "
+        + "the checks. A task that we filled in earns nothing. By default, a new lab counts tasks if at least half of its "
+        + "projects were made task by task, and the grade book remembers the choice.")
+    private Boolean byTasks;
+
+    @Option(names = "--homework", description = "Let files that were made for other labs raise the marks of this one.")
+    private boolean creditsHomework;
 
     @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to the labs' own checks.")
     private Path checks;
@@ -75,8 +78,7 @@ public final class GradeCommand implements Callable<Integer> {
     private boolean again;
 
     /** What the arguments name. It's checked first, so that a mistake in them creates no folder for a grade book. */
-    private record Input(Course course, CourseLab only, ExtraChecks extra, Roster people, boolean isEncodingGuessed, Inbox inbox,
-        List<Path> sent) {}
+    private record Input(Course course, CourseLab only, ExtraChecks extra, Roster people, Inbox inbox, List<Path> sent) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -93,55 +95,38 @@ public final class GradeCommand implements Callable<Integer> {
         var only = onlyLab(course);
         var extra = checks == null ? ExtraChecks.NONE : ExtraChecks.in(checks, course);
         var people = roster == null ? null : RosterFile.read(roster);
-        var isEncodingGuessed = roster != null && !EditorText.isUnicode(Files.readAllBytes(roster));
         var inbox = Inbox.of(folder, repository);
         out = out == null ? inbox.folder().resolve(OUT) : out;
         var sent = inbox.sent(ours(repository));
-        try (var alone = GradeBook.lock(out)) {
-            return grade(new Input(course, only, extra, people, isEncodingGuessed, inbox, sent), alone, repository, terminal,
-                engines);
+        var alone = GradeBook.lock(out);
+        try (alone) {
+            return grade(new Input(course, only, extra, people, inbox, sent), repository, terminal, engines);
+        } catch (FullDisk e) {
+            throw new LabException(e.getMessage(), e);
         }
     }
 
-    private int grade(Input input, WorkLock lock, Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
+    private int grade(Input input, Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
             throws IOException, InterruptedException {
         var book = new GradeBook(out, name -> stretchSteps(input.course, name));
         var work = workFolder(repository);
         var runner = new SubmissionRunner(engines, work, savedOutcomes());
-        lock.failure().ifPresent(why -> terminal.say("%s can't be locked (%s).%nGrading continues, but marks can be lost if "
-            + "another run of grade uses this grade book at the same time.", out.resolve(GradeBook.LOCK), why));
         keepOlderTable(terminal);
-        try (var files = new OutputFiles(out, terminal)) {
-            var stored = book.asStored();
-            if (input.people != null) {
-                book.use(input.people);
-                terminal.say("People in the roster: %d", input.people.people().size());
-                input.people.remarks().forEach(remark -> terminal.say("  %s", remark));
-            }
-            var before = book.asStored();
-            var moved = MovedMarks.of(stored, files.earlierRules(), before);
-            moved.tell(terminal);                                   // only this run knows them, and it may be interrupted
+        var named = Stream.of(folder, out, checks).filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize());
+        var options = new Publisher.Options(out, creditsHomework, withOptional, roster != null, LocalPaths.of(repository, named));
+        try (var files = new OutputFiles(out, terminal); var publisher = new Publisher(book, files, options, terminal)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 runner.stop();
-                files.close();
+                publisher.publishInterrupted();
             }));
+            var moved = useRoster(input.people, book, files, terminal);
             terminal.say("%s%nYou can stop with Ctrl-C. Run the same command again to continue.%n", WARNING.formatted());
             var submissions = input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked"));
-            var scorers = scorers(submissions, input.extra, runner, terminal);
-            scorers.keySet().forEach(each -> book.count(List.of(each.folder()), byTasks && each instanceof OwnBrokerLab));
-            var grading = new Grading(submissions, input.inbox.folder().toString(), terminal, run -> save(book, run, files));
+            var grading = new Grading(submissions, input.inbox.folder().toString(), terminal);
+            var scorers = scorers(submissions, input.extra, book, runner, terminal);
+            publisher.expect(grading::soFar);
             var grades = grading.run(scorers, jobs);
-            var term = save(book, grades, files);
-            writeFeedback(term, files, repository);
-            var summary = new GradeSummary(term, grades, grading.labsOfFiles(), terminal);
-            summary.tellResults();
-            if (input.isEncodingGuessed) {
-                summary.tellEncoding(roster);
-            }
-            summary.tellFiles(out, repository);
-            writeImports(grades, term, files, terminal);
-            summary.tellWhatCounts(byTasks);
-            new MarksReport(term, grades, terminal).tell(before, this::commandFor);
+            publisher.publish(grades, repository, this::commandFor);
             moved.tell(terminal);
             return grades.stream().anyMatch(grade -> grade.state() == Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
         } finally {
@@ -149,47 +134,28 @@ public final class GradeCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the command that counts the tasks of the same submissions for another lab. */
+    private static MovedMarks useRoster(Roster peopleOrNull, GradeBook book, OutputFiles files, Terminal terminal) {
+        var stored = book.asStored();
+        if (peopleOrNull != null) {
+            book.use(peopleOrNull);
+            terminal.say("People in the roster: %d", peopleOrNull.people().size());
+            peopleOrNull.remarks().forEach(remark -> terminal.say("  %s", remark));
+        }
+        var moved = MovedMarks.of(stored, files.earlierRules(), book.asStored());
+        moved.tell(terminal);                                       // only this run knows them, and it may be interrupted
+        return moved;
+    }
+
+    /** Returns the command that credits the tasks of the same submissions in another lab. */
     private String commandFor(String otherLab) {
         return LearnerContext.type("grade", OperatingSystem.quotedForShell(folder.toString()), "--lab", otherLab.substring(0, 2),
-            "--tasks --out", OperatingSystem.quotedForShell(out.toString())) + (withOptional ? " --with-optional" : "");
+            "--tasks --homework --out", OperatingSystem.quotedForShell(out.toString()))
+            + (withOptional ? " --with-optional" : "");
     }
 
     private static List<Integer> stretchSteps(Course course, String folderOfLab) {
         return course.labs().stream().filter(each -> each.folder().equals(folderOfLab) && each.exists()).findFirst()
             .map(LabScorer::stretchSteps).orElse(List.of());
-    }
-
-    private Term save(GradeBook book, List<Grade> run, OutputFiles files) {
-        try {
-            var term = book.save(run);
-            new GradeTable(term, new Feedback(term)).writeTo(files);
-            return term;
-        } catch (IOException e) {
-            throw notWritten(e);
-        }
-    }
-
-    private void writeFeedback(Term term, OutputFiles files, Repository repository) {
-        var named = Stream.of(folder, out, checks).filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize());
-        try {
-            new Feedback(term).writeTo(files, LocalPaths.of(repository, named));
-        } catch (IOException e) {
-            throw notWritten(e);
-        }
-    }
-
-    private void writeImports(List<Grade> grades, Term term, OutputFiles files, Terminal terminal) {
-        try {
-            new Imports(term, withOptional, terminal).writeTo(files, grades.stream().map(Grade::lab).toList(), roster != null);
-        } catch (IOException e) {
-            throw notWritten(e);
-        }
-    }
-
-    private LabException notWritten(IOException cause) {
-        return new LabException(("the tables cannot be written to %s (%s). Close them if they are open in another program, or "
-            + "choose another folder with --out").formatted(out, cause), cause);
     }
 
     /** Copies a table from a release without the grade book, because it may have labs that the new table lacks. */
@@ -232,11 +198,21 @@ public final class GradeCommand implements Callable<Integer> {
         return Folders.empty(all.resolve(String.valueOf(ProcessHandle.current().pid())));
     }
 
-    private Map<CourseLab, LabScorer> scorers(List<Submission> submissions, ExtraChecks extra, SubmissionRunner runner,
-            Terminal terminal) throws IOException {
+    /** The option decides, or else the instructor's own checks, the grade book, and the way in which the class works. */
+    private boolean countsTasks(CourseLab graded, List<Submission> submissions, ExtraChecks extra, GradeBook book) {
+        if (byTasks != null) {
+            return byTasks;
+        }
+        var projects = submissions.stream().filter(each -> each.rejection() == null && each.lab().equals(graded)).toList();
+        var taskByTask = projects.stream().filter(each -> each.work().record().pace() == Pace.TASKS).count();
+        return extra.of(graded).isEmpty() && book.countsTasks(graded.folder()).orElse(2 * taskByTask >= projects.size());
+    }
+
+    private Map<CourseLab, LabScorer> scorers(List<Submission> submissions, ExtraChecks extra, GradeBook book,
+            SubmissionRunner runner, Terminal terminal) throws IOException {
         var scorers = new HashMap<CourseLab, LabScorer>();
         for (var lab : submissions.stream().filter(each -> each.rejection() == null).map(Submission::lab).distinct().toList()) {
-            if (byTasks && lab instanceof OwnBrokerLab own) {
+            if (lab instanceof OwnBrokerLab own && countsTasks(lab, submissions, extra, book)) {
                 scorers.put(lab, LabScorer.ofTasks(own, runner));
                 terminal.say("Lab %s is graded by its tasks, so %s checks don't run.", lab.folder(),
                     extra.of(lab).isEmpty() ? "its" : "your");
@@ -246,6 +222,7 @@ public final class GradeCommand implements Callable<Integer> {
                     extra.of(lab).isEmpty() ? "" : ", with your checks");
             }
         }
+        scorers.forEach((each, scorer) -> book.count(List.of(each.folder()), scorer.plan().isEmpty()));
         return scorers;
     }
 }

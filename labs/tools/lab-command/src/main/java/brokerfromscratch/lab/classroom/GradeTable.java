@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Writes the tables for the instructor, as CSV and as a page. RESULTS.md in labs/tools/lab-command describes the columns. */
@@ -49,6 +50,7 @@ record GradeTable(Term term, Feedback feedback) {
         columns.put("notes", Term.Row::notes);
         putPoints(columns, "core points", row -> row.grade().core());
         putPoints(columns, "optional points", row -> row.grade().optional());
+        columns.put("counts for", row -> String.join(" & ", row.countsFor()));
         return TableEscapes.csv(term.rows(), columns);
     }
 
@@ -165,8 +167,13 @@ record GradeTable(Term term, Feedback feedback) {
             </table></div>
             """.formatted(lab.isEmpty() ? "Without a lab" : "Lab " + html(lab),
             each(steps, step -> "<th>%s<small>%d green</small></th>".formatted(title(step),
-                rows.stream().flatMap(row -> row.grade().score(step).stream()).filter(Grade.Score::isGreen).count())),
+                people(rows, row -> row.grade().score(step).filter(Grade.Score::isGreen).isPresent()))),
             each(rows, row -> row(row, steps))) + TaskTable.ofClass(rows);
+    }
+
+    /** Returns how many people have such a row as their result. */
+    static int people(List<Term.Row> rows, Predicate<Term.Row> which) {
+        return rows.stream().filter(which).mapToInt(row -> row.countsFor().size()).sum();
     }
 
     private static String row(Term.Row row, List<Integer> steps) {
@@ -174,7 +181,8 @@ record GradeTable(Term term, Feedback feedback) {
         return """
             <tr><th scope="row">%s<small>%s</small><small>%s</small></th><td>%s</td><td><b>%s</b></td><td>%s</td>
               %s<td>%s<small>%s</small></td></tr>
-            """.formatted(html(row.name()), html(grade.origin().file()), html(grade.origin().time()), grade.state().inWords(),
+            """.formatted(html(row.name()), html(grade.origin().file()), html(grade.origin().time()),
+            grade.state().inWords() + (row.countsFor().isEmpty() ? "<small>doesn't count</small>" : ""),
             grade.core().map(Grade.Score::inWords).orElse(""), grade.optional().map(Grade.Score::inWords).orElse(""),
             each(steps, step -> grade.score(step).map(TableEscapes::cell).orElse("<td></td>")),
             html(grade.firstFailure()), html(row.notes()));

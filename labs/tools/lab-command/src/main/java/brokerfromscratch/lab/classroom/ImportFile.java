@@ -34,22 +34,21 @@ record ImportFile(List<List<Object>> rows, String summary) {
             case NONE -> Optional.empty();
             case CANVAS -> Optional.of(canvas(export, lab, scores, ownMax));
             case MOODLE -> Optional.of(moodle(export, lab, scores, ownMax));
-            case MOODLE_WORKSHEET -> scores.keySet().stream().map(person -> maximum(export.cell(person, Column.MAX_GRADE)))
+            case MOODLE_WORKSHEET -> scores.keySet().stream().map(person -> export.maximumOf(person, lab))
                 .flatMap(Optional::stream).findFirst().map(max -> worksheet(export, scores, max));
         };
     }
 
     /** Returns a name such as {@code moodle-worksheet-02-segments.csv}. */
-    static String nameFor(Export export, String lab) {
-        return export.kind().name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + lab + ".csv";
+    static String nameFor(Export.Kind kind, String lab) {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-" + lab + ".csv";
     }
 
     /** Canvas requires its first columns in this order, and finds people and assignments by their ids. */
     private static ImportFile canvas(Export export, String lab, Map<String, Grade.Score> scores, BigDecimal ownMax) {
         var column = export.assignmentOf(lab);
         var title = column.map(export.header()::get).orElse("Lab " + lab);
-        var max = column.flatMap(i -> export.pointsPossible().stream().skip(i).findFirst()).flatMap(ImportFile::maximum)
-            .orElse(ownMax);
+        var max = export.maximumOf(scores.keySet().iterator().next(), lab).orElse(ownMax);
         var excused = scores.keySet().stream()
             .filter(person -> column.isPresent() && export.cell(person, column.get()).equalsIgnoreCase("EX")).toList();
         var rows = new ArrayList<List<Object>>();
@@ -88,10 +87,12 @@ record ImportFile(List<List<Object>> rows, String summary) {
         return new ImportFile(rows, "out of " + max + ", for \"Upload grading worksheet\"");
     }
 
-    /** Both platforms write decimals, in the instructor's language. So the last point or comma is the decimal one. */
-    private static Optional<BigDecimal> maximum(String cell) {
-        return Optional.of(cell.replaceAll(" |[.,](?=.*[.,])", "").replace(',', '.'))
-            .filter(text -> text.matches("\\d+(\\.\\d+)?")).map(BigDecimal::new).filter(max -> max.signum() > 0);
+    /** Returns true if importing a score can have led to this grade. An export may show it with fewer decimals. */
+    static boolean canGive(Export export, String person, String lab, Grade.Score score, BigDecimal grade) {
+        return export.maximumOf(person, lab).map(Stream::of)
+            .orElseGet(() -> Stream.of(MOODLE_DEFAULT_MAX, BigDecimal.valueOf(score.maxPoints())))
+            .anyMatch(max -> scaled(score, max).setScale(export.kind() == Export.Kind.MOODLE ? grade.scale() : 2,
+                RoundingMode.HALF_UP).compareTo(grade) == 0);
     }
 
     private static BigDecimal scaled(Grade.Score score, BigDecimal max) {

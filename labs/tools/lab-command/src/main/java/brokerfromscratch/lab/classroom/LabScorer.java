@@ -50,7 +50,7 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
             : SubmissionRunner.Tasks.NONE;
         if (plan.isEmpty()) {
             return new Grade(origin, lab.folder(), tasks.isDoubtful() ? Grade.State.RUN_AGAIN : Grade.State.BY_TASKS, Map.of(),
-                List.of(), List.of(), notes(submission, tasks.results()), copies(submission), tasks.results(), List.of());
+                List.of(), List.of(), notes(submission, tasks.results()), copies(submission), tasks.results(), List.of(), null);
         }
         var outcome = runner.outcome(lab, sources, extra);
         var core = steps().filter(step -> lab.file().step(step).kind() == LabFile.Kind.core).toList();
@@ -59,9 +59,10 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
             score(step, outcome, key.isTheirs(step, submission.written(), submission.given().contains(step)))));
         var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
         scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
-
-        return new Grade(origin, lab.folder(), state(outcome, tasks, isCoreGreen), scores, stretchSteps(lab),
-            failures(outcome, core), notes(submission, tasks.results()), copies(submission), tasks.results(), List.of());
+        var ours = new FilledIn(lab.lab(), tasks.results(), submission.work().record().given());
+        return new Grade(origin, lab.folder(), state(outcome, tasks, isCoreGreen && ours.note().isEmpty()), ours.deduct(scores),
+            stretchSteps(lab), failures(outcome, core), notes(submission, tasks.results()), copies(submission), tasks.results(),
+            List.of(), null).withNotes(ours.note().stream().toList());
     }
 
     /** Sources that stop the checks can also stop the quick tests, and another run would not help. */

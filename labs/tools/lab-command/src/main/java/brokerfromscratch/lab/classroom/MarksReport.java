@@ -2,43 +2,65 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.tasks.TaskResult;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells the instructor which marks a run has changed, and which marks of other labs need a run of their own. */
 record MarksReport(Term term, List<Grade> run, Terminal terminal) {
 
-    /** @param commandFor returns the command that grades this run's submissions for a lab */
-    void tell(Term before, UnaryOperator<String> commandFor) {
-        for (var lab : term.labs()) {
-            if (before.labs().contains(lab)) {
-                var missing = Grade.without(Grade.Origin.NONE, lab, Grade.State.MISSING, "");
-                before.everybody().forEach(person -> gradeIn(term, person, lab)
-                    .ifPresent(now -> tellChange(person, gradeIn(before, person, lab).orElse(missing), now)));
+    /** Prints every difference from the grade book as it was before this run and its roster, and returns the labs with one. */
+    Set<String> tellChanges(Term before) {
+        var formerNames = new HashMap<String, String>();
+        term.roster().predecessorsIn(before.roster().people()).forEach((person, old) -> {
+            formerNames.put(person.shown(), old.shown());
+            if (!person.name().equals(old.name()) && !Names.exact(person.name()).equals(Names.exact(old.name()))) {
+                terminal.tell("renamed", "%s is now %s, with the same marks", old.shown(), person.shown());
             }
+        });
+        var people = Stream.concat(term.everybody().stream(), before.everybody().stream()
+            .filter(name -> !formerNames.containsValue(name))).distinct().toList();
+        var changed = new TreeSet<String>();
+        for (var lab : before.labs()) {
+            for (var person : people) {
+                var lines = changes(gradeIn(before, formerNames.getOrDefault(person, person), lab), gradeIn(term, person, lab));
+                lines.forEach(line -> terminal.tell("changed", "%s, %s: %s", person, lab, line));
+                lines.stream().findAny().ifPresent(any -> changed.add(lab));
+            }
+        }
+        return changed;
+    }
+
+    private static List<String> changes(Grade old, Grade now) {
+        var lines = new ArrayList<String>();
+        if (!old.result().equals(now.result())) {
+            lines.add("from %s to %s".formatted(old.result(), now.result()));
+        } else if (!old.inParts().equals(now.inParts())) {
+            lines.add("from %s to %s".formatted(old.inParts(), now.inParts()));
+        }
+        for (var task : now.tasks()) {
+            old.tasks().stream().filter(was -> was.id().equals(task.id()) && was.isSolved() != task.isSolved()).forEach(was ->
+                lines.add("%s was %s, and is now %s".formatted(task.method(), was.state().inWords(), task.state().inWords())));
+        }
+        return lines;
+    }
+
+    /** @param commandFor returns the command that credits this run's submissions in a lab */
+    void tellOtherLabs(UnaryOperator<String> commandFor) {
+        var origins = run.stream().map(Grade::origin).collect(Collectors.toSet());
+        for (var lab : term.labs()) {
             if (term.tasksCountedIn(lab).isEmpty()) {
                 tellIfLeftWithChecks(lab);
             } else {
                 tellOverlap(lab);
-                tellHomework(lab, commandFor);
+                tellHomework(lab, origins, commandFor);
             }
-        }
-    }
-
-    private void tellChange(String person, Grade old, Grade now) {
-        if (!old.result().equals(now.result())) {
-            terminal.tell("changed", "%s, %s: from %s to %s", person, now.lab(), old.result(), now.result());
-        }
-        for (var task : now.tasks()) {
-            old.tasks().stream().filter(was -> was.id().equals(task.id()) && was.isSolved() != task.isSolved())
-                .forEach(was -> terminal.tell("changed", "%s, %s: %s was %s, and is now %s", person, now.lab(), task.method(),
-                    was.state().inWords(), task.state().inWords()));
         }
     }
 
@@ -60,67 +82,38 @@ record MarksReport(Term term, List<Grade> run, Terminal terminal) {
         }
     }
 
-    private void tellHomework(String lab, UnaryOperator<String> commandFor) {
-        var withPartnersAnswers = new LinkedHashSet<String>();
+    private void tellHomework(String lab, Set<Grade.Origin> origins, UnaryOperator<String> commandFor) {
         var hasHomework = false;
         for (var person : term.everybody()) {
-            var byPartners = uncredited(person, lab).stream().collect(Collectors.groupingBy(
-                method -> partnersWhoBrought(method, person), LinkedHashMap::new, Collectors.joining(", ")));
+            var byPartners = uncredited(person, lab, origins).collect(Collectors.groupingBy(
+                task -> term.marks().partnersWhoBrought(task, person), LinkedHashMap::new,
+                Collectors.mapping(TaskResult::method, Collectors.joining(", "))));
             var homework = byPartners.remove(List.of());
             if (homework != null) {
                 terminal.tell("homework", "%s, %s: has since solved %s", person, lab, homework);
                 hasHomework = true;
             }
-            byPartners.forEach((partners, methods) -> {
-                terminal.tell("partner", "%s, %s: no points for %s, which %s had already handed in", person, lab, methods,
-                    String.join(" and ", partners));
-                withPartnersAnswers.add(person);
-            });
+            byPartners.forEach((partners, methods) -> terminal.tell("partner",
+                "%s, %s: no points for %s, which %s had already handed in", person, lab, methods,
+                String.join(" and ", partners)));
         }
         if (hasHomework) {
-            tellHowToCredit(commandFor.apply(lab), withPartnersAnswers);
+            terminal.tell("", "To credit the homework: %s", commandFor.apply(lab));
+            terminal.tell("", "Each person's better hand-in then counts.");
         }
     }
 
-    private void tellHowToCredit(String command, Set<String> withPartnersAnswers) {
-        terminal.tell("", "To credit the homework: %s", command);
-        terminal.tell("", "Each person's better hand-in then counts.");
-        if (!withPartnersAnswers.isEmpty()) {
-            terminal.tell("", "That includes a partner's answers, so correct these marks before you import them: %s",
-                String.join("; ", withPartnersAnswers));
-        }
+    /** Returns the tasks of a lab for which a person has no point, although one of their files in this run solves them. */
+    private Stream<TaskResult> uncredited(String person, String lab, Set<Grade.Origin> origins) {
+        var credited = gradeIn(term, person, lab).counted().stream().filter(TaskResult::isSolved).map(TaskResult::id).toList();
+        var solved = term.marks().filesOf(person).stream().filter(file -> origins.contains(file.origin()))
+            .flatMap(file -> file.tasks().stream().filter(task -> task.isSolved() && (lab.compareTo(term.marks().weekOf(file)) < 0
+                || !term.marks().partnersWhoBrought(task, person).isEmpty() && file.lab().equals(lab))))
+            .map(TaskResult::id).toList();
+        return term.tasksCountedIn(lab).stream().filter(task -> solved.contains(task.id()) && !credited.contains(task.id()));
     }
 
-    /** Returns the methods of the tasks that count in a lab, and that only a later lab's hand-in in this run has solved. */
-    private List<String> uncredited(String person, String lab) {
-        var credited = gradeIn(term, person, lab).stream().flatMap(grade -> grade.counted().stream())
-            .filter(TaskResult::isSolved).map(TaskResult::id).toList();
-        var lacking = term.tasksCountedIn(lab).stream().map(TaskResult::id).filter(id -> !credited.contains(id)).toList();
-        return term.rowsOf(person).stream().map(Term.Row::grade).filter(grade -> grade.lab().compareTo(lab) > 0 && isNew(grade))
-            .flatMap(grade -> grade.tasks().stream()).filter(task -> task.isSolved() && lacking.contains(task.id()))
-            .map(TaskResult::method).distinct().toList();
-    }
-
-    /** Returns those partners in a person's first hand-in with this task solved who had solved it in an earlier hand-in. */
-    private List<String> partnersWhoBrought(String method, String person) {
-        var first = firstToSolve(method, person);
-        return first.people().stream()
-            .filter(partner -> firstToSolve(method, partner).grade().lab().compareTo(first.grade().lab()) < 0).toList();
-    }
-
-    /** Returns the earliest of a person's rows in which the task is solved, and of those the one with the fewest people. */
-    private Term.Row firstToSolve(String method, String person) {
-        return term.rowsOf(person).stream()
-            .filter(row -> row.grade().tasks().stream().anyMatch(task -> task.isSolved() && task.method().equals(method)))
-            .min(Comparator.comparing((Term.Row row) -> row.grade().lab()).thenComparingInt(row -> row.people().size()))
-            .orElseThrow();
-    }
-
-    private boolean isNew(Grade grade) {
-        return run.stream().anyMatch(each -> each.lab().equals(grade.lab()) && each.origin().equals(grade.origin()));
-    }
-
-    private static Optional<Grade> gradeIn(Term someTerm, String person, String lab) {
-        return someTerm.counted(person, lab).map(Term.Row::grade);
+    private static Grade gradeIn(Term someTerm, String person, String lab) {
+        return someTerm.counted(person, lab).map(Term.Row::grade).orElseGet(() -> Grade.missing(lab));
     }
 }

@@ -15,12 +15,12 @@ record MovedMarks(List<String> lines) {
      * @param now    the same grades with the roster of this run
      */
     static MovedMarks of(Term stored, NameRules rulesOfTables, Term now) {
-        var earlier = new AuthorMatcher(stored.roster(), stored.grades(), rulesOfTables);
+        var earlier = new AuthorMatcher(stored.rosters(), stored.grades(), rulesOfTables);
         return new MovedMarks(stored.grades().stream().filter(Grade::hasResults).filter(grade -> {
-            var people = earlier.of(grade.origin()).people();
+            var people = earlier.of(grade).people();
             return !people.equals(stored.peopleOf(grade)) && !people.equals(now.peopleOf(grade));
         }).map(grade -> "%s, %s (%s): from %s to %s".formatted(grade.lab(), grade.origin().file(), grade.result(),
-            String.join(" & ", earlier.of(grade.origin()).people()), String.join(" & ", now.peopleOf(grade)))).toList());
+            String.join(" & ", earlier.of(grade).people()), String.join(" & ", now.peopleOf(grade)))).toList());
     }
 
     void tell(Terminal terminal) {

@@ -16,6 +16,8 @@ final class NameIndex {
         put("turned", Names.turned(person.name()).stream(), person);
         put("alias", person.aliases().stream().flatMap(alias -> Stream.of(alias, alias.replaceFirst("@.*", "")))
             .map(Names::plain), person);
+        put("former", person.formerNames().stream()
+            .flatMap(name -> Stream.concat(Stream.of(Names.plain(name)), Names.turned(name).stream())), person);
         put("word", Names.plainWords(person.name()).stream(), person);
         put("id", Stream.of(person.id()), person);
         put("team", person.teams().stream().map(Names::plain), person);
@@ -51,7 +53,7 @@ final class NameIndex {
 
     List<Roster.Person> named(String name) {
         var exact = get("exact", Names.exact(name));
-        return exact.isEmpty() ? firstOf(name, "plain", "alias", "turned", "id") : exact;
+        return exact.isEmpty() ? firstOf(name, "plain", "alias", "turned", "id", "former") : exact;
     }
 
     /** Returns those whose names have all words of this one, which may be only a first name. */
@@ -62,7 +64,7 @@ final class NameIndex {
     }
 
     List<Roster.Person> namedInCanvas(String name) {
-        return firstOf(name, "turned", "plain", "alias");
+        return firstOf(name, "turned", "plain", "alias", "former");
     }
 
     /** Adds those who would type their name like this on an English keyboard, unless an alias has settled whose name it is. */

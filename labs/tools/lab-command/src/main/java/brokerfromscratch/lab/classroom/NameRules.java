@@ -7,7 +7,9 @@ package brokerfromscratch.lab.classroom;
 enum NameRules {
     /** Every slash or plus sign separates two people, and letters with a stroke match only themselves. */
     RELEASE_22,
-    RELEASE_23;
+    /** Senders of a platform whose names differ only in an accent are namesakes. */
+    RELEASE_23,
+    RELEASE_25;
 
-    static final NameRules CURRENT = RELEASE_23;
+    static final NameRules CURRENT = RELEASE_25;
 }

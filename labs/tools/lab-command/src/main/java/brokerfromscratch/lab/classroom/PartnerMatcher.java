@@ -20,6 +20,16 @@ import java.util.stream.Stream;
 record PartnerMatcher(NameIndex roster, NameIndex others, NameRules rules) {
     private static final int LONGEST_NAMES = 200;
 
+    static PartnerMatcher of(List<Roster.Person> people, NameIndex others, NameRules rules, List<Grade> grades) {
+        var matcher = new PartnerMatcher(new NameIndex(), others, rules);
+        people.forEach(matcher.roster::add);
+        if (rules != NameRules.RELEASE_22) {
+            people.forEach(matcher.roster::addBare);
+            matcher.inheritAliasesOfPieces(grades);
+        }
+        return matcher;
+    }
+
     boolean isPair(Grade.Origin origin) {
         return names(origin).size() > 1;
     }
@@ -42,7 +52,7 @@ record PartnerMatcher(NameIndex roster, NameIndex others, NameRules rules) {
      * Keeps the people whom release 22 found for names such as {@code A s/o B}. It took them for pairs, and told the instructor
      * to enter {@code A s} and {@code o B} as aliases. A piece that two names share identifies nobody.
      */
-    void inheritAliasesOfPieces(List<Grade> grades) {
+    private void inheritAliasesOfPieces(List<Grade> grades) {
         var names = new TreeMap<String, String>();                  // one spelling of each
         grades.stream().flatMap(grade -> Names.separated(signed(grade.origin()))).filter(name -> name.contains("/"))
             .forEach(name -> names.put(Names.plain(name), name));

@@ -1,21 +1,30 @@
 package brokerfromscratch.lab.classroom;
 
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The people of a class. {@link RosterFile} reads it.
  *
- * @param remarks on the rows of its file that were left out, or may have been misread
+ * @param remarks           on the rows of its file that were left out, or may have been misread
+ * @param isEncodingGuessed true if its file wasn't Unicode
  */
-record Roster(List<Person> people, List<String> remarks, Export export) {
-    static final Roster NONE = new Roster(List.of(), List.of(), Export.NONE);
+record Roster(List<Person> people, List<String> remarks, Export export, boolean isEncodingGuessed) {
+    static final Roster NONE = new Roster(List.of(), List.of(), Export.NONE, false);
+
+    /** What shows that people in two rosters are the same, with the best evidence first. An empty part shows nothing. */
+    private static final List<Function<Person, List<String>>> KEYS = List.of(
+        person -> List.of(Names.exact(person.name), person.id), person -> List.of(Names.exact(person.name), person.address()),
+        person -> List.of(Names.exact(person.name)), person -> List.of(person.address()), person -> List.of(person.id),
+        person -> List.of(person.aliases.stream().findFirst().orElse("")), person -> List.of(Names.bare(person.name)));
 
     /** Older grade books have only the people. */
     Roster {
@@ -24,19 +33,39 @@ record Roster(List<Person> people, List<String> remarks, Export export) {
     }
 
     /**
-     * @param shown   the name in the tables, which no other person has
-     * @param id      may be empty
-     * @param aliases other names of this person, such as an address or a login
-     * @param teams   the names under which several people hand in together
+     * @param shown       the name in the tables, which no other person has
+     * @param id          may be empty
+     * @param aliases     other names of this person, such as an address or a login
+     * @param teams       the names under which several people hand in together
+     * @param formerNames in earlier rosters
      */
-    record Person(String shown, String name, String id, List<String> aliases, List<String> teams) {
+    record Person(String shown, String name, String id, List<String> aliases, List<String> teams, List<String> formerNames) {
+        Person {
+            formerNames = Objects.requireNonNullElse(formerNames, List.of());
+        }
+
         static Person named(String name) {
-            return new Person(name, name, "", List.of(), List.of());
+            return new Person(name, name, "", List.of(), List.of(), List.of());
         }
 
         /** Returns the first alias that is an email address, or an empty text. */
         String address() {
             return aliases.stream().filter(alias -> alias.contains("@")).findFirst().orElse("");
+        }
+
+        Stream<String> allNames() {
+            return Stream.of(List.of(name), formerNames, aliases).flatMap(List::stream);
+        }
+
+        Person inTeams(List<String> others) {
+            return new Person(shown, name, id, aliases, others, formerNames);
+        }
+
+        /** @param isKept tests the old aliases */
+        private Person following(Person old, Predicate<String> isKept) {
+            var former = Stream.concat(old.formerNames.stream(), Stream.of(old.name)).filter(each -> !each.equals(name));
+            return new Person(shown, name, id.isEmpty() ? old.id : id,
+                Stream.concat(aliases.stream(), old.aliases.stream().filter(isKept)).toList(), teams, former.distinct().toList());
         }
     }
 
@@ -51,36 +80,45 @@ record Roster(List<Person> people, List<String> remarks, Export export) {
         return details.stream().allMatch(String::isEmpty) ? "" : String.join(" & ", details);
     }
 
-    /**
-     * Returns the roster to use when this one replaces another. A platform's export of grades lacks the aliases and teams by
-     * which the work of earlier weeks was found, so it inherits them.
-     */
+    /** Returns the roster to use when this one replaces another. An export of grades lacks aliases and teams, so it inherits. */
     Roster after(Roster earlier) {
-        if (export.kind() == Export.Kind.NONE) {
-            return this;
+        var isExport = export.kind() != Export.Kind.NONE;
+        var before = predecessorsIn(earlier.people);
+        var isKept = isFreeAlias().and(any -> isExport);
+        return new Roster(people.stream().map(person -> !before.containsKey(person) ? person
+            : person.following(before.get(person), isKept)
+                .inTeams(isExport && person.teams.isEmpty() ? before.get(person).teams : person.teams)).toList(),
+            remarks, export, isEncodingGuessed);
+    }
+
+    /** Returns the people of a lab with the names in this roster. They keep their teams, and those who have left stay. */
+    List<Person> correct(List<Person> ofLab) {
+        var corrected = new ArrayList<>(ofLab);
+        var isKept = isFreeAlias();
+        predecessorsIn(ofLab).forEach((person, old) ->
+            corrected.set(ofLab.indexOf(old), person.following(old, isKept).inTeams(old.teams)));
+        return corrected;
+    }
+
+    private Predicate<String> isFreeAlias() {
+        return Predicate.not(people.stream().flatMap(person -> person.aliases.stream()).collect(Collectors.toSet())::contains);
+    }
+
+    /** Returns who each of these people was in an earlier roster, unless they are new. */
+    Map<Person, Person> predecessorsIn(List<Person> earlier) {
+        var found = new LinkedHashMap<Person, Person>();
+        BiPredicate<Person, Person> areFree = (person, old) -> !found.containsKey(person) && !found.containsValue(old);
+        for (var key : KEYS) {
+            var before = earlier.stream().collect(Collectors.groupingBy(key));
+            people.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).forEach((value, now) -> {
+                var old = before.getOrDefault(value, List.of());
+                if (!value.contains("") && now.size() == 1 && old.size() == 1 && areFree.test(now.get(0), old.get(0))) {
+                    found.put(now.get(0), old.get(0));
+                }
+            });
         }
-        var taken = people.stream().flatMap(person -> person.aliases.stream()).collect(Collectors.toSet());
-        var before = earlier.byName();
-        var now = byName();
-        return new Roster(people.stream().map(person -> {
-            var named = before.getOrDefault(Names.exact(person.name), List.of());
-            var isUnique = named.size() == 1 && now.get(Names.exact(person.name)).size() == 1;
-            return named.stream().filter(old -> isUnique || haveSameMark(person, old)).findFirst()
-                .map(old -> inheriting(person, old, taken)).orElse(person);
-        }).toList(), remarks, export);
-    }
-
-    private Map<String, List<Person>> byName() {
-        return people.stream().collect(Collectors.groupingBy(person -> Names.exact(person.name)));
-    }
-
-    private static boolean haveSameMark(Person one, Person other) {
-        return !one.id.isEmpty() && one.id.equals(other.id) || !Collections.disjoint(one.aliases, other.aliases);
-    }
-
-    private static Person inheriting(Person person, Person old, Set<String> takenAliases) {
-        var aliases = Stream.concat(person.aliases.stream(), old.aliases.stream().filter(alias -> !takenAliases.contains(alias)));
-        return new Person(person.shown, person.name, person.id.isEmpty() ? old.id : person.id, aliases.toList(),
-            person.teams.isEmpty() ? old.teams : person.teams);
+        people.forEach(person -> earlier.stream().filter(old -> person.aliases.contains(old.name) && areFree.test(person, old))
+            .findFirst().ifPresent(old -> found.put(person, old)));
+        return found;
     }
 }

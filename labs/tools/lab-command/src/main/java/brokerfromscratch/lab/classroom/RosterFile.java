@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 final class RosterFile {
     private static final int LONGEST_QUOTE = 80;
     private static final Set<String> SUMS = Set.of(Export.POINTS_POSSIBLE, "total", "totals", "sum");
+    /** Finds a sign that is a letter in another code page, such as a pound sign or a raised digit. */
+    private static final Pattern NO_LETTER = Pattern.compile("[\\p{No}\\p{Sc}\\p{Sm}\\p{So}&&\\P{ASCII}]");
 
     private final Sheet sheet;
     private final List<String> remarks = new ArrayList<>();
@@ -35,20 +38,27 @@ final class RosterFile {
         if (!Files.isRegularFile(file)) {
             throw new WrongUse("--roster needs a CSV file, but there is no file " + file);
         }
-        var text = EditorText.decoded(Files.readAllBytes(file));
+        var bytes = Files.readAllBytes(file);
+        var text = EditorText.decoded(bytes);
         if (text.indexOf('\0') >= 0) {
             throw new WrongUse(file + " is not a text file. In your spreadsheet, save the roster as CSV");
         }
         var roster = new RosterFile(Sheet.in(text).orElseThrow(() -> new WrongUse(("%s has no header with a Name column, or with "
             + "First name and Last name; or a quotation mark in it is not closed. It begins with: %s")
-            .formatted(file, TextFiles.inOneLine(text, LONGEST_QUOTE))))).roster();
+            .formatted(file, TextFiles.inOneLine(text, LONGEST_QUOTE))))).roster(!EditorText.isUnicode(bytes));
         if (roster.people().isEmpty()) {
             throw new WrongUse(file + " has no names below its header");
+        }
+        for (var person : roster.people()) {
+            if (roster.isEncodingGuessed() && NO_LETTER.matcher(person.name()).find()) {
+                throw new WrongUse(("%s isn't Unicode, and as Windows-1252 (Western European) it has the name %s. In your "
+                    + "spreadsheet, save the roster as \"CSV UTF-8\"").formatted(file, person.name()));
+            }
         }
         return roster;
     }
 
-    private Roster roster() {
+    private Roster roster(boolean isEncodingGuessed) {
         var rowsByPerson = rowsByPerson();
         var names = rowsByPerson.stream().map(rows -> Names.exact(name(rows.get(0)))).toList();
         var people = new ArrayList<Roster.Person>();
@@ -59,9 +69,9 @@ final class RosterFile {
                 : name(row) + " (" + mark(row).orElse("no id") + ")";
             var shown = byShown.containsKey(marked) ? marked + " " + (people.size() + 1) : marked;
             byShown.put(shown, row);
-            people.add(new Roster.Person(shown, name(row), id(row), aliases(row), teams(rows)));
+            people.add(new Roster.Person(shown, name(row), id(row), aliases(row), teams(rows), List.of()));
         }
-        return new Roster(people, remarks, Export.of(sheet, byShown));
+        return new Roster(people, remarks, Export.of(sheet, byShown), isEncodingGuessed);
     }
 
     /** A person can have several rows, for example one for each group. Namesakes differ in their ids or aliases. */

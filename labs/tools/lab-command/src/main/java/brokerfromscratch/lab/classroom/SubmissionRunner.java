@@ -113,9 +113,7 @@ final class SubmissionRunner {
     }
 
     Tasks tasks(OwnBrokerLab lab, Map<String, String> sources, ProjectRecord record) throws IOException {
-        var ours = lab.check();
-        var file = fileFor(List.of(lab.lab(), sources, record, lab.pieces().tasks().stream().map(Piece::id).toList(),
-            TextFiles.sourcesIn(ours.checks()), TextFiles.sourcesIn(ours.finished()), Repository.version()));
+        var file = fileOfTasks(lab, sources, record);
         var before = read(file, Tasks.class).filter(tasks -> tasks.results() != null && !tasks.isDoubtful());
         if (before.isPresent()) {
             return before.get();
@@ -132,6 +130,13 @@ final class SubmissionRunner {
         }
     }
 
+    /** Returns where the results of these sources are saved. */
+    Path fileOfTasks(OwnBrokerLab lab, Map<String, String> sources, ProjectRecord record) throws IOException {
+        var ours = lab.check();
+        return fileFor(List.of(lab.lab(), sources, record, lab.pieces().tasks().stream().map(Piece::id).toList(),
+            TextFiles.sourcesIn(ours.checks()), TextFiles.sourcesIn(ours.finished()), Repository.version()));
+    }
+
     private Path fileFor(List<?> inputs) throws IOException {
         return saved.resolve(UUID.nameUUIDFromBytes(TextFiles.JSON.writeValueAsBytes(inputs)) + ".json");
     }
@@ -144,11 +149,21 @@ final class SubmissionRunner {
         }
     }
 
+    /** Call this after a run, in which a compiler or a broker may have failed because the disk is full. */
+    void requireRoom() {
+        FullDisk.ruleOut(work);
+    }
+
     private <T> T save(T outcome, Path file) throws IOException {
         if (isStopped) {
             throw new NotJudged("the run was interrupted");
         }
-        TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(outcome));
+        requireRoom();
+        try {
+            TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(outcome));
+        } catch (IOException e) {
+            throw new FullDisk(saved, e);
+        }
         return outcome;
     }
 

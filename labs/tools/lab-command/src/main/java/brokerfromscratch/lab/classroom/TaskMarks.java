@@ -28,11 +28,14 @@ import java.util.stream.Stream;
  */
 record TaskMarks(List<Grade> saved, Set<String> labs, Map<String, String> settled) {
     List<Grade> grades() {
-        return Stream.concat(saved.stream(), labs.stream().sorted().flatMap(this::fromLaterLabs))
-            .map(grade -> labs.contains(grade.lab()) ? byTasks(grade) : byChecks(grade)).toList();
+        return saved.stream().map(grade -> labs.contains(grade.lab()) ? byTasks(grade) : byChecks(grade)).toList();
     }
 
-    /** If people hand in together but for different labs, those who got further must not lose the earlier lab's tasks. */
+    /** Returns the rows that schema 1 doesn't store: those in an earlier lab of people who got further than the others. */
+    List<Grade> impliedBySchema1() {
+        return labs.stream().sorted().flatMap(this::fromLaterLabs).map(grade -> grade.with(null)).toList();
+    }
+
     private Stream<Grade> fromLaterLabs(String lab) {
         var ofLab = saved.stream().filter(grade -> grade.lab().equals(lab)).map(Grade::origin).toList();
         var places = ofLab.stream().map(Grade.Origin::place).collect(Collectors.toSet());
@@ -70,6 +73,7 @@ record TaskMarks(List<Grade> saved, Set<String> labs, Map<String, String> settle
 
     private static Grade byChecks(Grade grade) {
         return grade.state() != Grade.State.BY_TASKS ? grade
-            : grade.showing(Grade.State.NOT_GRADED, List.of("its checks haven't run; grade it again without --tasks"), List.of());
+            : grade.showing(Grade.State.NOT_GRADED, List.of("its checks haven't run; grade it again with --no-tasks"),
+                List.of());
     }
 }

@@ -40,7 +40,7 @@ final class TaskTable {
         tasks.forEach(task ->
             columns.put(task.id() + " state", row -> find(row, task).map(found -> found.state().inWords()).orElse(null)));
         columns.put("remarks", row -> remarks(row.grade().tasks(), TaskResult::id));
-        columns.put("notes", Term.Row::notes);
+        columns.put("notes", row -> row.countsFor().isEmpty() ? ("Another file counts. " + row.notes()).strip() : row.notes());
         columns.put("id", row -> roster.detail(row.people(), Roster.Person::id));
         columns.put("email", row -> roster.detail(row.people(), Roster.Person::address));
         return TableEscapes.csv(rows, columns);
@@ -84,8 +84,8 @@ final class TaskTable {
             """.formatted(rules(rows.stream().anyMatch(row -> row.grade().countsTasks())), CSV,
             each(tasks, task -> "<th>%s<small>%d solved</small></th>".formatted(
                 html(task.method()).replace(".", ".<wbr>"),
-                TaskResult.count(rows.stream().flatMap(row -> find(row, task).stream()).toList(), State.SOLVED))),
-            each(rows, row -> row(row, tasks)));
+                GradeTable.people(rows, row -> find(row, task).filter(TaskResult::isSolved).isPresent()))),
+            each(rows.stream().filter(row -> !row.countsFor().isEmpty()).toList(), row -> row(row, tasks)));
     }
 
     private static String row(Term.Row row, List<TaskResult> tasks) {
@@ -94,8 +94,9 @@ final class TaskTable {
             TaskResult::state, TreeMap::new, Collectors.mapping(TaskResult::method, Collectors.joining(", "))));
         var isFromOlderBook = !grade.scores().isEmpty() && grade.tasks().isEmpty();
         var withoutScore = isFromOlderBook ? "grade it again" : grade.scores().isEmpty() ? grade.state().inWords() : "";
-        return "<tr><th scope=\"row\">%s<small>%s</small></th><td><b>%s</b></td>%s<td>%s</td></tr>\n".formatted(html(row.name()),
-            html(grade.origin().file()), grade.taskScore().map(Grade.Score::inWords).orElse(withoutScore),
+        return "<tr><th scope=\"row\">%s<small>%s</small></th><td><b>%s</b></td>%s<td>%s</td></tr>\n".formatted(
+            html(String.join(" & ", row.countsFor())), html(grade.origin().file()),
+            grade.taskScore().map(Grade.Score::inWords).orElse(withoutScore),
             each(tasks, task -> find(row, task).map(found -> cell(found, found.remark())).orElse("<td></td>")),
             each(earlier.entrySet(), each -> each.getKey().inWords() + "<small>" + html(each.getValue()) + "</small>"));
     }

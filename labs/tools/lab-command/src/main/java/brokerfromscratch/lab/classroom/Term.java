@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,97 +19,93 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The grade book as the tables show it: by lab and person, with those who are missing and with the notes that compare rows. */
+/** Arranges the {@link Marks} as rows: by lab and name, with those who are missing and with the notes that compare files. */
 final class Term {
     private static final int NAMES_IN_A_NOTE = 10;
     private static final Comparator<Object> BY_NAME = Collator.getInstance(Locale.ROOT);
 
     private final List<Grade> grades;
-    private final Roster roster;
+    private final Rosters rosters;
     private final AuthorMatcher people;
+    private final Marks marks;
     private final List<Row> rows = new ArrayList<>();
     private final Map<String, List<Row>> byPerson = new TreeMap<>(Comparator.<String, String>comparing(name -> name, BY_NAME)
         .thenComparing(Comparator.naturalOrder()));
     private final Map<List<String>, List<Grade>> byFingerprint = new HashMap<>();
-    private final Set<List<String>> withRightFile = new HashSet<>();        // a lab and a person
-    private final Map<Grade.Origin, String> lastLabs;               // the last lab for which each file was graded
     private final Map<String, Grade> withMostChecks;                // by lab; an instructor can add checks between two runs
 
     /**
+     * One file, as far as it's worth the same to these people.
+     *
+     * @param countsFor   those of them whose result it is
      * @param notes       for the instructor. They can name other people
      * @param copies      those of the notes that are about the same code as ours, or as somebody else's
      * @param isUncertain true if another file has the same name in it, and may be the work of somebody else
      */
-    record Row(List<String> people, Grade grade, String notes, String copies, boolean isUncertain) {
+    record Row(List<String> people, List<String> countsFor, Grade grade, String notes, String copies, boolean isUncertain) {
         String name() {
             return String.join(" & ", people);
         }
     }
 
-    Term(List<Grade> grades, Roster roster) {
+    Term(List<Grade> grades, Rosters rosters) {
         this.grades = grades;
-        this.roster = roster;
-        this.people = new AuthorMatcher(roster, grades, NameRules.CURRENT);
-        this.lastLabs = grades.stream()
-            .collect(Collectors.toMap(Grade::origin, Grade::lab, BinaryOperator.maxBy(String::compareTo)));
-        this.withMostChecks = grades.stream().collect(Collectors.toMap(Grade::lab, grade -> grade,
-            BinaryOperator.maxBy(Comparator.comparingInt(grade -> grade.total().orElse(Grade.Score.ZERO).maxPoints()))));
-        grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->
-            byFingerprint.computeIfAbsent(List.of(grade.lab(), print), any -> new ArrayList<>()).add(grade)));
-        grades.stream().filter(Term::isRightFile)
-            .forEach(grade -> peopleOf(grade).forEach(person -> withRightFile.add(List.of(grade.lab(), person))));
-        grades.stream().collect(Collectors.groupingBy(grade -> List.of(grade.lab(), peopleOf(grade)), LinkedHashMap::new,
-            Collectors.toList())).values().forEach(this::addRows);
-        roster.people().forEach(person -> labs().stream().filter(lab -> counted(person.shown(), lab).isEmpty()).toList()
-            .forEach(lab -> add(new Row(List.of(person.shown()),
-                Grade.without(Grade.Origin.NONE, lab, Grade.State.MISSING, "nothing was handed in"), "", "", false))));
+        this.rosters = rosters;
+        this.people = new AuthorMatcher(rosters, grades, NameRules.CURRENT);
+        this.marks = new Marks(grades, people);
+        var competing = new LinkedHashMap<Marks.Candidate, List<String>>();
+        grades.forEach(file -> peopleOf(file).forEach(person -> marks.candidates(person, file.lab()).stream()
+            .filter(each -> each.file() == file)
+            .forEach(each -> competing.computeIfAbsent(each, any -> new ArrayList<>()).add(person))));
+        this.withMostChecks = competing.keySet().stream().map(Marks.Candidate::file).collect(Collectors.toMap(Grade::lab,
+            file -> file,
+            BinaryOperator.maxBy(Comparator.comparingInt(file -> file.total().orElse(Grade.Score.ZERO).maxPoints()))));
+        competing.keySet().stream().map(Marks.Candidate::file).forEach(file -> file.copies().fingerprints().values()
+            .forEach(print -> byFingerprint.computeIfAbsent(List.of(file.lab(), print), any -> new ArrayList<>()).add(file)));
+        competing.forEach((candidate, names) -> addRow(candidate, names.stream().distinct().toList()));
+        var labs = labs();
+        roster().people().forEach(person -> labs.stream().filter(lab -> counted(person.shown(), lab).isEmpty()).toList().forEach(
+            lab -> add(new Row(List.of(person.shown()), List.of(person.shown()), Grade.missing(lab), "", "", false))));
         rows.sort(Comparator.comparing((Row row) -> row.grade.lab().isEmpty()).thenComparing(row -> row.grade.lab())
-            .thenComparing(Row::name, BY_NAME));
+            .thenComparing(Row::name, BY_NAME).thenComparing(row -> row.grade.origin().time()));
+    }
+
+    Marks marks() {
+        return marks;
     }
 
     List<String> peopleOf(Grade grade) {
-        return people.of(grade.origin()).people();
+        return marks.peopleOf(grade);
     }
 
-    /** Returns false for an earlier lab's file and for a rejected one, such as a later lab's file without work for this lab. */
-    private static boolean isRightFile(Grade grade) {
-        return grade.madeFor().isEmpty() && (grade.hasResults() || grade.state() != Grade.State.NOT_GRADED);
+    List<AuthorMatcher.Doubt> doubtsOf(Grade grade) {
+        return people.of(grade).doubts();
     }
 
-    /** Returns the people of an earlier lab's file who have no right one. Last week's file may lie beside this week's. */
-    List<String> lackingRightFile(Row row) {
-        return row.grade.madeFor().isEmpty() ? List.of()
-            : row.people.stream().filter(person -> !withRightFile.contains(List.of(row.grade.lab(), person))).toList();
-    }
-
-    List<AuthorMatcher.Doubt> doubtsOf(Row row) {
-        return row.grade.state() == Grade.State.MISSING ? List.of() : people.of(row.grade.origin()).doubts();
-    }
-
-    /**
-     * Adds the rows for the grades under one name. Those that are known to be from the same person as the best one share its
-     * row. The others get their own rows, because they may be from a namesake.
-     */
-    private void addRows(List<Grade> ofOneName) {
-        var best = Collections.max(ofOneName, Grade.BY_MERIT);
-        var shown = areSuccessive(ofOneName) ? List.of(best)
-            : ofOneName.stream().filter(grade -> grade == best || !isSamePerson(grade, best)).toList();
-        var isUncertain = shown.stream().map(grade -> grade.origin().hash()).distinct().count() > 1
-            && !people.of(best.origin()).isKnown();
-        for (var grade : shown) {
-            var more = ofOneName.stream().filter(other -> other != grade).flatMap(other -> shown.contains(other)
-                ? Stream.of("The same name is in " + other.origin().file() + ".") : alsoSent(other, grade));
-            var copies = Stream.concat(grade.copies().notes().stream(), sameCode(grade)).collect(Collectors.joining(" "));
-            var notes = Stream.of(grade.notes().stream(), ofOrigin(grade.origin()), more, Stream.of(copies))
-                .flatMap(part -> part).filter(note -> !note.isEmpty()).distinct();
-            add(new Row(peopleOf(grade), grade, notes.collect(Collectors.joining(" ")), copies, isUncertain));
+    /** Adds a row, unless the file counts for nobody and is only a note in the row of a better one from the same people. */
+    private void addRow(Marks.Candidate candidate, List<String> names) {
+        var file = candidate.file();
+        var ofOneName = marks.candidates(names.get(0), file.lab()).stream()
+            .filter(other -> peopleOf(other.file()).equals(peopleOf(file))).toList();
+        var best = ofOneName.get(ofOneName.size() - 1).file();
+        var countsFor = names.stream().filter(name -> marks.result(name, file.lab()).orElseThrow().equals(candidate)).toList();
+        var shown = ofOneName.stream().map(Marks.Candidate::file)
+            .filter(other -> other == best || mayBeNamesake(other, best)).toList();
+        if (countsFor.isEmpty() && !shown.contains(file)) {
+            return;
         }
+        var isUncertain = shown.stream().map(other -> other.origin().hash()).distinct().count() > 1
+            && (!people.of(file).isKnown() || doubtsOf(file).stream().anyMatch(AuthorMatcher.Doubt::isCredited));
+        var more = ofOneName.stream().filter(other -> other != candidate).flatMap(other -> shown.contains(other.file())
+            ? Stream.of("The same name is in " + other.file().origin().file() + ".") : alsoSent(other.earned(), file));
+        var copies = Stream.concat(file.copies().notes().stream(), sameCode(file)).collect(Collectors.joining(" "));
+        var notes = Stream.of(file.notes().stream(), ofOrigin(file), more, Stream.of(copies))
+            .flatMap(part -> part).filter(note -> !note.isEmpty()).distinct();
+        add(new Row(names, countsFor, candidate.earned(), notes.collect(Collectors.joining(" ")), copies, isUncertain));
     }
 
-    /** Returns true if each was handed in for a different lab, as when later hand-ins are graded to credit homework. */
-    private boolean areSuccessive(List<Grade> ofOneName) {
-        return ofOneName.stream().allMatch(grade -> grade.state() == Grade.State.BY_TASKS)
-            && ofOneName.stream().map(grade -> lastLabs.get(grade.origin())).distinct().count() == ofOneName.size();
+    private boolean mayBeNamesake(Grade file, Grade best) {
+        return marks.weekOf(file).equals(marks.weekOf(best)) && !isSamePerson(file, best);
     }
 
     private static boolean isSamePerson(Grade one, Grade other) {
@@ -125,8 +120,8 @@ final class Term {
                     .orElse("")));
     }
 
-    private Stream<String> ofOrigin(Grade.Origin origin) {
-        return Stream.of(people.of(origin).note(), origin.sender().late() ? "Canvas marks it as late." : "");
+    private Stream<String> ofOrigin(Grade grade) {
+        return Stream.of(people.of(grade).note(), grade.origin().sender().late() ? "Canvas marks it as late." : "");
     }
 
     private Stream<String> sameCode(Grade grade) {
@@ -165,9 +160,10 @@ final class Term {
         return rows.stream().map(row -> row.grade.lab()).filter(lab -> !lab.isEmpty()).distinct().sorted().toList();
     }
 
-    /** Returns the tasks that earn a lab's points, as in one of its rows. Empty if its checks do. */
+    /** Returns the tasks that earn a lab's points, as in one of its files. Empty if its checks do. */
     List<TaskResult> tasksCountedIn(String lab) {
-        return rows.stream().map(Row::grade).filter(grade -> grade.lab().equals(lab) && grade.countsTasks()).findFirst()
+        return Optional.ofNullable(withMostChecks.get(lab)).filter(Grade::countsTasks)
+            .or(() -> grades.stream().filter(grade -> grade.lab().equals(lab) && grade.countsTasks()).findFirst())
             .map(Grade::counted).orElse(List.of());
     }
 
@@ -181,17 +177,20 @@ final class Term {
     }
 
     Roster roster() {
-        return roster;
+        return rosters.latest();
+    }
+
+    Rosters rosters() {
+        return rosters;
     }
 
     List<Row> rowsOf(String person) {
         return byPerson.getOrDefault(person, List.of());
     }
 
-    /** Returns the row of a person that counts in a lab: the best one, and then that with the fewest people. */
+    /** Returns the row with a person's result in a lab. */
     Optional<Row> counted(String person, String lab) {
-        return rowsOf(person).stream().filter(row -> row.grade.lab().equals(lab))
-            .max(Comparator.comparing(Row::grade, Grade.BY_MERIT).thenComparingInt(row -> -row.people.size()));
+        return rowsOf(person).stream().filter(row -> row.grade.lab().equals(lab) && row.countsFor.contains(person)).findFirst();
     }
 
     int points(String person) {
@@ -235,9 +234,9 @@ final class Term {
 
     /** Returns the notes of a row on whose work it is, on its lab, on lateness, on our code in it, and on the unjudged tasks. */
     String notesInTotals(String person, Row row) {
-        var madeFor = lackingRightFile(row).contains(person) ? row.grade.madeFor() : "";
+        var madeFor = row.countsFor.contains(person) ? row.grade.noteOnLab() : "";
         return row.grade.state() == Grade.State.MISSING ? ""
-            : Stream.concat(ofOrigin(row.grade.origin()),
+            : Stream.concat(ofOrigin(row.grade),
                     Stream.of(madeFor, row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
                         new SameAsOurs(row.grade.counted()).note()))
                 .filter(note -> !note.isEmpty()).collect(Collectors.joining(" "));

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.course.StarterFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,10 +82,15 @@ final class Unpacker {
             upload -> orRejected("", name -> new Unpacker(reader, work, true).in(upload, "", 0)));
     }
 
-    private static List<Submission> orRejected(String name, Part part) {
+    private List<Submission> orRejected(String name, Part part) {
         try {
             return part.read(name);
+        } catch (FullDisk e) {
+            throw e;
         } catch (Exception e) {
+            if (e instanceof IOException) {
+                FullDisk.ruleOut(work);
+            }
             return List.of(Submission.rejected(name, CoverSheet.NONE, null, whyUnreadable(e)));
         }
     }
@@ -114,11 +120,20 @@ final class Unpacker {
             for (var part = in.readNBytes(MB); part.length > 0; part = in.readNBytes(MB)) {
                 zipBytes += part.length;
                 require(zipBytes <= MAX_ALL_ZIPS_MB * MB, "it is larger than " + MAX_ALL_ZIPS_MB + " MB");
-                out.write(part);
+                write(part, out);
             }
         }
         require(Files.size(copy) > 0, "the file is empty");
         return copy;
+    }
+
+    /** A large zip file can fill the disk, and then leave room again when its copy is deleted. */
+    private void write(byte[] part, OutputStream copy) {
+        try {
+            copy.write(part);
+        } catch (IOException e) {
+            throw new FullDisk(work, e);
+        }
     }
 
     private List<Submission> in(FileListing listing, String name, int depth) {

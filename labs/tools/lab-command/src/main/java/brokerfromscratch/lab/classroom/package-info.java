@@ -4,9 +4,12 @@
  * <pre>
  *   the Inbox --Unpacker, Download--&gt; a SmallClone for each person --SubmissionReader--&gt; a Submission for each lab
  *             --SubmissionRunner--&gt; an Outcome, which is saved --LabScorer--&gt; a Grade in the GradeBook
- *   the GradeBook and its Roster --AuthorMatcher, PartnerMatcher--&gt; a Term --&gt; the GradeTable, Feedback for each person,
+ *   the GradeBook and its Rosters --AuthorMatcher, PartnerMatcher--&gt; the Marks: one result for each person and lab
+ *   the Marks, as the rows of a Term --Publisher--&gt; the terminal, the GradeTable, Feedback for each person,
  *             and, if the roster is a platform's Export, an ImportFile for each lab
  * </pre>
+ *
+ * <p>What a later run couldn't work out again is stored: each row's Filing, and each lab's people and teams.
  *
  * <p>People may edit those files, so they are all written through OutputFiles, which saves an edited one first.
  *

@@ -3,24 +3,28 @@ package brokerfromscratch.lab.classroom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("If the files of all weeks stay in one folder, grading lab 02")
 class AllWeeksTest {
     private static final String NOTE = Grade.MADE_FOR + "01.";
 
     private final List<Grade> grades = new ArrayList<>();
-    private final Map<Grade.Origin, String> labsOfFiles = new HashMap<>();
+
+    @TempDir
+    private Path out;
 
     @Test
     @DisplayName("says nothing about a student whose right file lies beside earlier and later ones")
-    void rightFile() {
+    void rightFile() throws IOException {
         handIn("Student A", "01", "01", "02", "03");
+        handIn("Student B", "01", "02", "03");
 
         assertThat(summary()).doesNotContain("Student A");
         assertThat(totals("Student A")).containsOnly("");
@@ -28,7 +32,7 @@ class AllWeeksTest {
 
     @Test
     @DisplayName("names a student who has only an earlier file, but not their former partner")
-    void onlyEarlier() {
+    void onlyEarlier() throws IOException {
         handIn("Student A & Student B", "01");
         handIn("Student A", "02");
         handIn("Student C", "01");
@@ -41,11 +45,11 @@ class AllWeeksTest {
 
     @Test
     @DisplayName("names a student whose only other file can't be graded for this lab")
-    void otherIsRejected() {
+    void otherIsRejected() throws IOException {
         handIn("Student A", "01");
         var later = SampleClass.typed("Student A", 1).origin();
-        grades.add(Grade.without(later, SampleClass.LAB, Grade.State.NOT_GRADED, SubmissionReader.OTHER_LAB + "03"));
-        labsOfFiles.put(later, "03");
+        grades.add(Grade.without(later, SampleClass.LAB, Grade.State.NOT_GRADED, SubmissionReader.OTHER_LAB + "03")
+            .with(Filing.claimed("03")));
 
         assertThat(summary()).contains("other lab  Student A, 02-segments: " + NOTE);
         assertThat(totals("Student A")).anyMatch(notes -> notes.contains(NOTE));
@@ -53,7 +57,7 @@ class AllWeeksTest {
 
     @Test
     @DisplayName("takes two files for namesakes only if they were made for the same lab")
-    void namesakes() {
+    void namesakes() throws IOException {
         handIn("Student A", "01", "01", "02", "02");
         handIn("Student B", "03", "03");
         handIn("Student C", "01", "03");
@@ -65,19 +69,22 @@ class AllWeeksTest {
     private void handIn(String name, String... labs) {
         for (var lab : labs) {
             var grade = SampleClass.typed(name, grades.size()).withNotes(lab.equals("01") ? List.of(NOTE) : List.of());
-            grades.add(grade);
-            labsOfFiles.put(grade.origin(), lab);
+            grades.add(grade.with(Filing.claimed(lab)));
         }
     }
 
-    private String summary() {
+    private Term term() throws IOException {
+        return new GradeBook(out, lab -> List.of()).save(grades, false);
+    }
+
+    private String summary() throws IOException {
         var printed = new ArrayList<Terminal.Said>();
-        new GradeSummary(new Term(grades, Roster.NONE), grades, labsOfFiles, Terminal.recording(printed)).tellResults();
+        new GradeSummary(term(), grades, Terminal.recording(printed)).tellResults();
         return String.join("\n", printed.stream().map(Terminal.Said::text).toList());
     }
 
-    private List<String> totals(String person) {
-        var term = new Term(grades, Roster.NONE);
+    private List<String> totals(String person) throws IOException {
+        var term = term();
         return term.rowsOf(person).stream().map(row -> term.notesInTotals(person, row)).toList();
     }
 }

@@ -20,7 +20,6 @@ class EarlierLabTest {
     private static final String NOTE = "The hand-in file was made for lab 01.";
 
     private final List<Terminal.Said> printed = new ArrayList<>();
-    private Map<Grade.Origin, String> labsOfFiles;
 
     @TempDir
     private Path folder;
@@ -50,7 +49,7 @@ class EarlierLabTest {
     void later() throws Exception {
         var row = graded("\"07\"").rows().get(0);
 
-        assertThat(labsOfFiles).containsExactly(Map.entry(row.grade().origin(), "07"));
+        assertThat(row.grade().madeFor()).isEqualTo("07");
     }
 
     /** The file has no sources, so no checks run. */
@@ -60,11 +59,10 @@ class EarlierLabTest {
         var inbox = Inbox.of(folder.resolve("sent"), small.repository());
         var sent = inbox.read(inbox.sent(List.of()), Course.of(small.repository()), small.lab(), folder.resolve("work"));
         var terminal = Terminal.recording(printed);
-        var grading = new Grading(sent, "sent", terminal, any -> { });
+        var grading = new Grading(sent, "sent", terminal);
         var grades = grading.run(Map.of(), 1);
-        labsOfFiles = grading.labsOfFiles();
-        var term = new Term(grades, Roster.NONE);
-        new GradeSummary(term, grades, labsOfFiles, terminal).tellResults();
+        var term = new GradeBook(folder, lab -> List.of()).save(grades, false);
+        new GradeSummary(term, grades, terminal).tellResults();
         return term;
     }
 }

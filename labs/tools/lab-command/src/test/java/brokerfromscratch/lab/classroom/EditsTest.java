@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -179,11 +180,12 @@ class EditsTest {
         book.use(RosterFile.read(Files.writeString(out.resolve("roster.csv"), ROSTER)));
         try (var files = open()) {
             var term = book.save(List.of(new Grade(origin, "02-a", Grade.State.INCOMPLETE,
-                Map.of(1, new Grade.Score("One", points, 5)), List.of(), List.of(), List.of(), Grade.Copies.NONE)));
+                Map.of(1, new Grade.Score("One", points, 5)), List.of(), List.of(), List.of(), Grade.Copies.NONE)), false);
             var feedback = new Feedback(term);
             new GradeTable(term, feedback).writeTo(files);
             feedback.writeTo(files, List.of());
-            new Imports(term, false, Terminal.recording(new ArrayList<>())).writeTo(files, List.of("02-a"), true);
+            new Imports(term, HandEntered.in(out), false, Terminal.recording(new ArrayList<>()))
+                .writeTo(files, List.of("02-a"), Set.of(), true);
         }
     }
 

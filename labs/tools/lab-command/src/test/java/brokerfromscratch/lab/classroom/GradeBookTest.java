@@ -123,7 +123,7 @@ class GradeBookTest {
         var older = new Grade(grade("02-a", "A", 0).origin(), "02-a", Grade.State.CORE_GREEN, scores, null, List.of(), List.of(),
             Grade.Copies.NONE);
         TextFiles.write(out.resolve("book/02-a.json"),
-            TextFiles.JSON.writeValueAsBytes(new GradeBook.Page(1, List.of(older), false, null)));
+            TextFiles.JSON.writeValueAsBytes(new GradeBook.Page(1, List.of(older), false, null, null)));
         run();
 
         assertThat(totals()).containsExactly("A,,7,10,7,,");
@@ -149,11 +149,13 @@ class GradeBookTest {
     }
 
     private void use(String roster) throws IOException {
-        book().use(RosterFile.read(Files.writeString(out.resolve("roster.csv"), roster)));
+        var book = book();
+        book.use(RosterFile.read(Files.writeString(out.resolve("roster.csv"), roster)));
+        book.save(List.of(), false);
     }
 
     private Term run(Grade... grades) throws IOException {
-        var term = book().save(List.of(grades));
+        var term = book().save(List.of(grades), false);
         SmallClass.writePages(term, out);
         return term;
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -123,10 +124,11 @@ class ImportsTest {
         if (rosterOrNull != null) {
             book.use(RosterFile.read(Files.writeString(out.resolve("roster.csv"), rosterOrNull)));
         }
-        var term = book.save(List.of(grades));
+        var term = book.save(List.of(grades), false);
         var terminal = Terminal.into(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        new Imports(term, withOptional, terminal)
-            .writeTo(new OutputFiles(out, terminal), Stream.of(grades).map(Grade::lab).toList(), rosterOrNull != null);
+        new Imports(term, HandEntered.in(out), withOptional, terminal)
+            .writeTo(new OutputFiles(out, terminal), Stream.of(grades).map(Grade::lab).toList(), Set.of(),
+                rosterOrNull != null);
         return term;
     }
 

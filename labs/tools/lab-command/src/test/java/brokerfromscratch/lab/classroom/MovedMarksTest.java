@@ -49,7 +49,7 @@ class MovedMarksTest {
     private void store(SampleClass sample) throws IOException {
         var book = new GradeBook(folder.resolve("grades"), lab -> List.of());
         book.use(sample.roster());
-        book.save(sample.grades());
+        book.save(sample.grades(), false);
         small.write("grades/book/written.json", "{\"schema\": 1, \"files\": {}}");
     }
 

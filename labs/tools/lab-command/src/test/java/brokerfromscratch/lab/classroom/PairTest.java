@@ -13,14 +13,15 @@ class PairTest {
     private static final String MOODLE = "Student A_1_assignsubmission_file";
     private static final String CANVAS = "astudent_11_901_x.zip";
     private static final Roster ROSTER =
-        new Roster(Stream.of("Student A", "Student B", "Student C").map(Roster.Person::named).toList(), List.of(), Export.NONE);
+        new Roster(Stream.of("Student A", "Student B", "Student C").map(Roster.Person::named).toList(), List.of(), Export.NONE,
+            false);
 
     @Test
     @DisplayName("counts for both, however it arrives, with a roster or without")
     void both() {
         for (var file : List.of(MOODLE, CANVAS, "hand-in.zip")) {
             for (var roster : List.of(ROSTER, Roster.NONE)) {
-                var term = new Term(List.of(sent(file, "Student B & Student A", 3)), roster);
+                var term = SampleClass.term(List.of(sent(file, "Student B & Student A", 3)), roster);
 
                 assertThat(withPoints(term)).as(file).containsExactly("Student A 3", "Student B 3");
                 assertThat(notes(term, "Student B")).contains("counts for both");
@@ -32,16 +33,17 @@ class PairTest {
     @DisplayName("can have the names as people type them")
     void spellings() {
         for (var names : List.of("student a AND student b", "Student A, Student B", "A, Student; B, Student", "A+B")) {
-            assertThat(withPoints(new Term(List.of(sent(CANVAS, names, 3)), ROSTER))).as(names)
+            assertThat(withPoints(SampleClass.term(List.of(sent(CANVAS, names, 3)), ROSTER))).as(names)
                 .containsExactly("Student A 3", "Student B 3");
         }
-        assertThat(withPoints(new Term(List.of(sent(MOODLE, "A, Student", 3)), Roster.NONE))).containsExactly("Student A 3");
+        assertThat(withPoints(SampleClass.term(List.of(sent(MOODLE, "A, Student", 3)), Roster.NONE)))
+            .containsExactly("Student A 3");
     }
 
     @Test
     @DisplayName("counts once if both upload it, and is no copy")
     void twice() {
-        var term = new Term(List.of(sent(CANVAS, "Student A & Student B", 3),
+        var term = SampleClass.term(List.of(sent(CANVAS, "Student A & Student B", 3),
             sent("bstudent_12_902_x.zip", "Student B & Student A", 4)), Roster.NONE);
 
         assertThat(withPoints(term)).containsExactly("Student A 4", "Student B 4");
@@ -51,7 +53,7 @@ class PairTest {
     @Test
     @DisplayName("takes no points from somebody who has handed in alone, and hides no copy of their code")
     void disagree() {
-        var term = new Term(List.of(sent(MOODLE, "Student A & Student B", 3),
+        var term = SampleClass.term(List.of(sent(MOODLE, "Student A & Student B", 3),
             sent("Student B_2_assignsubmission_file", "Student B", 4)), ROSTER);
 
         assertThat(withPoints(term)).containsExactly("Student A 3", "Student B 4");
@@ -61,18 +63,18 @@ class PairTest {
     @Test
     @DisplayName("gets a note if a name is unclear, or if its sender is not one of the two")
     void unclear() {
-        var term = new Term(List.of(sent("hand-in.zip", "Student A & Student & Guest", 3)), ROSTER);
+        var term = SampleClass.term(List.of(sent("hand-in.zip", "Student A & Student & Guest", 3)), ROSTER);
 
         assertThat(withPoints(term)).containsExactly("Guest 3", "Student 3", "Student A 3");
         assertThat(notes(term, "Student A")).contains("Student matches several people", "Guest matches nobody");
-        assertThat(notes(new Term(List.of(sent(MOODLE, "Student B & Student C", 3)), ROSTER), "Student A"))
+        assertThat(notes(SampleClass.term(List.of(sent(MOODLE, "Student B & Student C", 3)), ROSTER), "Student A"))
             .contains("Sent by Student A, whose name is not in the file");
     }
 
     @Test
     @DisplayName("shows no names under anonymous grading")
     void anonymous() {
-        var term = new Term(List.of(sent("Participant_1_assignsubmission_file", "Student A & Student B", 3)), ROSTER);
+        var term = SampleClass.term(List.of(sent("Participant_1_assignsubmission_file", "Student A & Student B", 3)), ROSTER);
 
         assertThat(notes(term, "Participant_1")).contains("file is from a pair").doesNotContain("Student");
     }

@@ -55,7 +55,7 @@ class PathFilterTest {
         var origin = new Grade.Origin("/usb/week 1", "A", Sender.NONE, "A", "", "", "");
         var grade = Grade.without(origin, "02-a", Grade.State.NOT_GRADED, "cannot read /usb/week 1/A.zip");
 
-        SmallClass.writePages(new GradeBook(out, lab -> List.of()).save(List.of(grade)), out);
+        SmallClass.writePages(new GradeBook(out, lab -> List.of()).save(List.of(grade), false), out);
 
         assertThat(out.resolve("feedback/feedback-A.html")).content(UTF_8).contains("<li>cannot read A.zip</li>");
         assertThat(out.resolve("grades.csv")).content(UTF_8).contains("/usb/week 1/A.zip");

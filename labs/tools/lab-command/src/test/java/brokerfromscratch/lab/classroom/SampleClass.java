@@ -17,6 +17,10 @@ record SampleClass(List<Grade> grades, Roster roster) {
         return new SampleClass(List.of(grades), Roster.NONE);
     }
 
+    static Term term(List<Grade> grades, Roster roster) {
+        return new Term(grades, new Rosters(roster, Map.of()));
+    }
+
     /** Returns a hand-in file in a plain folder. */
     static Grade typed(String name, int points) {
         return grade(new Grade.Origin("week", points + ".zip", Sender.NONE, name, name, "", "hash " + points), points);
@@ -41,7 +45,7 @@ record SampleClass(List<Grade> grades, Roster roster) {
 
     /** Returns everybody's name and points. */
     List<String> totals() {
-        var term = new Term(grades, roster);
+        var term = term(grades, roster);
         return term.everybody().stream().map(person -> person + " " + term.points(person)).toList();
     }
 
@@ -51,7 +55,7 @@ record SampleClass(List<Grade> grades, Roster roster) {
 
     String summaryOfRun(List<Grade> run) {
         var printed = new ArrayList<Terminal.Said>();
-        new GradeSummary(new Term(grades, roster), run, Map.of(), Terminal.recording(printed)).tellResults();
+        new GradeSummary(term(grades, roster), run, Terminal.recording(printed)).tellResults();
         return printed.stream().map(Terminal.Said::text).collect(Collectors.joining("\n"));
     }
 }

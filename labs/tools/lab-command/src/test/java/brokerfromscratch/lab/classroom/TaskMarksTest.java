@@ -38,8 +38,10 @@ class TaskMarksTest {
 
     @BeforeEach
     void roster() throws IOException {
-        book().use(RosterFile.read(Files.writeString(out.resolve("class.csv"),
+        var book = book();
+        book.use(RosterFile.read(Files.writeString(out.resolve("class.csv"),
             "Student,ID,Section,Lab 31 (1),Lab 32 (2)\nPoints Possible,,,100,100\nA,1,,,\nB,2,,,\nC,3,,,\n")));
+        book.save(List.of(), false);
     }
 
     @Test
@@ -109,7 +111,7 @@ class TaskMarksTest {
         var term = run(BY_CHECKS, checked(sent("C", "late", SOLVED, OPEN), 1));
 
         assertThat(imported("31-a")).containsExactly("A 100.00", "C 20.00");
-        assertThat(term.counted("B", "31-a").orElseThrow().grade().firstFailure()).contains("without --tasks");
+        assertThat(term.counted("B", "31-a").orElseThrow().grade().firstFailure()).contains("with --no-tasks");
     }
 
     @Test
@@ -172,13 +174,18 @@ class TaskMarksTest {
     }
 
     @Test
-    @DisplayName("still name a new pair's real homework, and warn that crediting it also credits the partner's answers")
+    @DisplayName("still name a new pair's real homework, and credit it without the partner's answers")
     void newPartnerWithHomework() throws IOException {
         run(BY_TASKS, sent("A", "day 1", SOLVED, OPEN), sent("B", "day 1", FAILING, OPEN));
         run(BY_TASKS, sent("A & B", "day 2", SOLVED, SOLVED, OPEN, OPEN));
 
         assertThat(printed.toString(UTF_8)).containsSubsequence("A, 31-a: has since solved Task.t1",
-            "B, 31-a: has since solved Task.t1", "B, 31-a: no points for Task.t0", "grade for 31-a", "before you import them: B");
+            "B, 31-a: has since solved Task.t1", "B, 31-a: no points for Task.t0", "grade for 31-a");
+
+        var term = run(BY_TASKS, sent("A & B", "day 2", SOLVED, SOLVED));
+
+        assertThat(imported("31-a")).containsExactly("A 100.00", "B 50.00");
+        assertThat(term.counted("B", "31-a").orElseThrow().grade().counted().get(0).remark()).isEqualTo(Marks.FROM_PARTNER);
     }
 
     @Test
@@ -221,11 +228,12 @@ class TaskMarksTest {
         var labs = Stream.of(grades).map(Grade::lab).toList();
         var before = book.asStored();
         book.count(labs, byTasks);
-        var term = book.save(List.of(grades));
+        var term = book.save(List.of(grades), false);
         var files = SmallClass.writePages(term, out);
         var terminal = Terminal.into(new PrintStream(printed, true, UTF_8));
-        new Imports(term, false, terminal).writeTo(files, labs, false);
-        new MarksReport(term, List.of(grades), terminal).tell(before, lab -> "grade for " + lab);
+        var report = new MarksReport(term, List.of(grades), terminal);
+        new Imports(term, HandEntered.in(out), false, terminal).writeTo(files, labs, report.tellChanges(before), false);
+        report.tellOtherLabs(lab -> "grade for " + lab);
         return term;
     }
 
@@ -244,7 +252,7 @@ class TaskMarksTest {
     private static Grade sent(String name, String folder, List<TaskResult> tasks) {
         return new Grade(new Grade.Origin(folder, name + ".zip", Sender.NONE, name, name, "", folder),
             tasks.isEmpty() ? "02-a" : LABS.get(tasks.size() / 2 - 1), Grade.State.BY_TASKS, Map.of(), List.of(), List.of(),
-            List.of(), Grade.Copies.NONE, tasks, List.of());
+            List.of(), Grade.Copies.NONE, tasks, List.of(), null);
     }
 
     private static Grade checked(Grade grade, int points) {

@@ -24,8 +24,10 @@ class TaskTableTest {
     @Test
     @DisplayName("have the rows of grades.csv across runs, and keep a name from becoming a formula")
     void rows() throws IOException {
-        new GradeBook(out, lab -> List.of()).use(RosterFile.read(Files.writeString(out.resolve("class.csv"),
+        var book = new GradeBook(out, lab -> List.of());
+        book.use(RosterFile.read(Files.writeString(out.resolve("class.csv"),
             "Name,ID,Email\nA,011,a@example.org\nB,12,\nC,=1,c@example.org\n")));
+        book.save(List.of(), false);
         run(grade("A & B", "week 1", State.SOLVED, State.OPEN));
         run(grade("=D", "week 2", State.FILLED_IN_BY_US, State.NOT_TESTED));
 
@@ -35,7 +37,7 @@ class TaskTableTest {
             .contains(",\"011 & 12\",\"a@example.org &\"\r\n", ",\"'=1\",\"c@example.org\"\r\n")
             .containsPattern("\"A & B\",.*,1,2,1,2,1,0,\"solved\",\"open\"").containsPattern("\"C\",.*\"missing\",,,,,,,,,")
             .containsPattern("\"'=D\",.*,0,2,0,2,0,,\"filled in by us\",\"not tested\"");
-        assertThat(out.resolve("grades.html")).content(UTF_8).contains("originalOf<small>1 solved", "filled in by us");
+        assertThat(out.resolve("grades.html")).content(UTF_8).contains("originalOf<small>2 solved", "filled in by us");
         assertThat(out.resolve("feedback/feedback-B.html")).content(UTF_8).containsSubsequence("solved", "Sequences.originalOf")
             .doesNotContain("filled in by us");
     }
@@ -93,7 +95,7 @@ class TaskTableTest {
     }
 
     private Term run(Grade... grades) throws IOException {
-        var term = new GradeBook(out, lab -> List.of()).save(List.of(grades));
+        var term = new GradeBook(out, lab -> List.of()).save(List.of(grades), false);
         SmallClass.writePages(term, out);
         return term;
     }
@@ -104,6 +106,6 @@ class TaskTableTest {
         var origin = new Grade.Origin(folder, file, sender.orElse(Sender.NONE), name, sender.isEmpty() ? name : "", "", folder);
         return new Grade(origin, "33-a", Grade.State.INCOMPLETE, Map.of(1, new Grade.Score("One", 3, 35)), List.of(), List.of(),
             List.of(), Grade.Copies.NONE, List.of(new TaskResult("33-original", 3, "Sequences.originalOf", original, ""),
-                new TaskResult("33-is-enough", 4, "ReadRequests.isEnough", isEnough, "")), List.of());
+                new TaskResult("33-is-enough", 4, "ReadRequests.isEnough", isEnough, "")), List.of(), null);
     }
 }

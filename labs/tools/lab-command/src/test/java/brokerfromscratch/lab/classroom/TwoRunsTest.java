@@ -57,6 +57,7 @@ class TwoRunsTest {
             small.write("grades/book/02-segments.json", "damaged");
             small.write("grades/.outcomes/saved.json", "{}");
             assertThatThrownBy(() -> grade("friday", out, "--again")).hasMessageContaining("Repeat this command");
+            Files.delete(out.resolve("book/02-segments.json"));
             return assertThat(out.resolve(".outcomes/saved.json")).exists();
         });
     }
@@ -101,25 +102,26 @@ class TwoRunsTest {
     }
 
     @Test
-    @DisplayName("isn't noticed if the folder can't be locked, where grading still works")
+    @DisplayName("can't be ruled out if the grade book can't be locked, so grade stops with the reason")
     void withoutLocks() throws Exception {
         Files.createDirectories(out.resolve(GradeBook.LOCK));
 
-        whileGrading(() -> assertThat(grade("friday", out)).isZero());
+        assertThatThrownBy(() -> grade("monday", out)).isInstanceOf(LabException.class)
+            .hasMessageContainingAll(GradeBook.LOCK, "can't be locked", "No mark has changed");
+        assertThat(out.resolve(GradeBook.FOLDER)).doesNotExist();
     }
 
     @Test
-    @DisplayName("is named as a risk by a run that can't lock the grade book, and by no other")
-    void warning() throws Exception {
-        var printed = new ArrayList<Terminal.Said>();
-        command("monday", folder.resolve("other")).grade(small.repository(), Terminal.recording(printed), null);
-        assertThat(printed).noneMatch(line -> line.text().contains("locked"));
+    @DisplayName("keeps its marks if it ran where the lock doesn't reach, as in a synchronized folder")
+    void otherComputer() throws Exception {
+        grade("friday", folder.resolve("other"));
+        var theirs = Files.readString(folder.resolve("other/book/without-a-lab.json"));
 
-        Files.createDirectories(out.resolve(GradeBook.LOCK));
-        command("monday", out).grade(small.repository(), Terminal.recording(printed), null);
-
-        assertThat(printed).extracting(Terminal.Said::text).filteredOn(text -> text.contains("can't be locked")).singleElement()
-            .asString().contains(out.resolve(GradeBook.LOCK).toString(), "marks can be lost");
+        assertThatThrownBy(() -> whileGrading(() -> {
+            small.write("grades/book/without-a-lab.json", theirs);
+            return theirs;
+        })).isInstanceOf(LabException.class).hasMessageContaining("has changed during this run");
+        assertThat(out.resolve("book/without-a-lab.json")).content(UTF_8).isEqualTo(theirs);
     }
 
     /** Runs the action when the first run prints its warning, which is after it has read the book. */

@@ -1,0 +1,79 @@
+package brokerfromscratch.lab.classroom;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The latest roster of a grade book, and the people and teams with which each lab was graded.
+ *
+ * <p><b>Invariant:</b> a new roster only corrects the names in a lab that isn't being graded.
+ *
+ * @param ofLabs by the lab's number; one without an entry has the people of the latest roster
+ */
+record Rosters(Roster latest, Map<String, List<Roster.Person>> ofLabs) {
+
+    List<Roster.Person> of(String lab) {
+        return ofLabs.getOrDefault(lab, latest.people());
+    }
+
+    /** A newcomer may be the author of an unknown file, but doesn't join a lab in which their name would cost somebody a mark. */
+    Rosters with(Roster given, List<Grade> grades) {
+        var next = given.after(latest);
+        var rosters = new Rosters(next, new TreeMap<>(ofLabs));
+        ofLabs.forEach((lab, people) -> {
+            var corrected = next.correct(people);
+            var known = next.predecessorsIn(people).keySet();
+            var newcomers = next.people().stream().filter(person -> !known.contains(person))
+                .map(person -> person.inTeams(List.of())).toList();
+            var files = grades.stream().filter(each -> each.teamsOf().equals(lab)).toList();
+            rosters.ofLabs.put(lab, admit(corrected, newcomers, files));
+        });
+        return rosters;
+    }
+
+    private static List<Roster.Person> admit(List<Roster.Person> people, List<Roster.Person> newcomers, List<Grade> files) {
+        var all = Stream.concat(people.stream(), newcomers.stream()).toList();
+        if (credits(all, files).containsAll(credits(people, files))) {
+            return all;
+        }
+        var half = newcomers.size() / 2;
+        return half == 0 ? people
+            : admit(admit(people, newcomers.subList(0, half), files), newcomers.subList(half, newcomers.size()), files);
+    }
+
+    /** Returns each file with each of these people for whom it counts. */
+    private static Set<List<Object>> credits(List<Roster.Person> people, List<Grade> files) {
+        var roster = new Roster(people, List.of(), Export.NONE, false);
+        var authors = new AuthorMatcher(new Rosters(roster, Map.of()), files, NameRules.CURRENT);
+        return files.stream().flatMap(file -> authors.of(file).people().stream().filter(roster::has)
+            .map(person -> List.<Object>of(file.origin(), person))).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the rosters after a lab has been graded. It keeps its teams, unless the instructor has just given it others.
+     *
+     * @param given the roster that came with this lab's command, or {@link Roster#NONE}
+     */
+    Rosters afterGrading(String lab, Roster given) {
+        var people = of(lab);
+        if (hasTeams(given.people()) || !hasTeams(people) && hasTeams(latest.people())) {
+            people = latest.people();
+        } else if (!given.people().isEmpty()) {
+            var before = latest.predecessorsIn(people);
+            people = Stream.concat(latest.people().stream()
+                    .map(person -> person.inTeams(before.containsKey(person) ? before.get(person).teams() : List.of())),
+                people.stream().filter(old -> !before.containsValue(old) && !old.teams().isEmpty())).toList();
+        }
+        var all = new TreeMap<>(ofLabs);
+        all.put(lab, people);
+        return new Rosters(latest, all);
+    }
+
+    private static boolean hasTeams(List<Roster.Person> people) {
+        return people.stream().anyMatch(person -> !person.teams().isEmpty());
+    }
+}
