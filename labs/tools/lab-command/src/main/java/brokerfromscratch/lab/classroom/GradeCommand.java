@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     GradeCommand.WARNING,
     "Each submission runs in its own process, with 256 MB of heap and 10 s for each check (30 s for the moment).",
     "If it's interrupted, run the same command to resume. The exit code is 3 if something must be run again.",
-    "Example: ./lab grade ../week-1 --lab 31 --tasks --out ../grades --roster ../class.csv"})
+    "Example: ./lab grade ../week-1 --lab 31 --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
     static final String WARNING = "This runs other people's code as you: it can read your files and use your network.%n"
         + "To prevent that, see \"Grade in a container\" in book/grading.adoc.";
@@ -51,7 +51,7 @@ public final class GradeCommand implements Callable<Integer> {
         + "projects were made task by task, and the grade book remembers the choice.")
     private Boolean byTasks;
 
-    @Option(names = "--homework", description = "Let files that were made for other labs raise the marks of this one.")
+    @Option(names = "--homework", description = "Let files that were made for later labs raise the marks of this one.")
     private boolean creditsHomework;
 
     @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to the labs' own checks.")

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Gives each grade of a run its {@link Filing}.
  *
  * @param earlier         the grade book before this run
- * @param creditsHomework true if the files for other labs compete with those for the graded one
+ * @param creditsHomework true if the files for later labs compete with those for the graded one
  */
 record Intake(List<Grade> earlier, List<Grade> run, boolean creditsHomework) {
 
@@ -79,7 +79,7 @@ record Intake(List<Grade> earlier, List<Grade> run, boolean creditsHomework) {
             var madeFor = claim(grade).orElse(number);
             var isOtherFolder = run.stream().allMatch(each -> each.lab().equals(lab) || each.lab().isEmpty())
                 && !namesByLab.containsKey(number);
-            if (madeFor.equals(number) || creditsHomework || isOtherFolder) {
+            if (madeFor.equals(number) || isOtherFolder || creditsHomework && madeFor.compareTo(number) > 0) {
                 return Filing.Use.ALWAYS;
             }
             var isGraded = sameFiles(grade).anyMatch(old -> old.labNumber().equals(madeFor));
@@ -96,7 +96,8 @@ record Intake(List<Grade> earlier, List<Grade> run, boolean creditsHomework) {
         }
 
         private static List<String> namesIn(Grade grade) {
-            return Names.separated(grade.origin().name()).map(Names::plain).toList();
+            var origin = grade.origin();
+            return Names.separated(origin.signed().isEmpty() ? origin.name() : origin.signed()).map(Names::exact).toList();
         }
     }
 }

@@ -128,7 +128,8 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
 
     /** Collects signs of copied code. They cost no points, because code can be the same by chance; the instructor decides. */
     private Grade.Copies copies(Submission submission) {
-        var own = new OwnCode(known(submission));
+        var own = new OwnCode(submission.written().values().stream().allMatch(OwnCode::isTooShort) ? Stream.empty()
+            : known(submission));
         var fingerprints = new TreeMap<String, String>();
         submission.written().forEach((path, text) ->
             own.fingerprint(text).ifPresent(print -> fingerprints.put(StarterFiles.simple(path), print)));

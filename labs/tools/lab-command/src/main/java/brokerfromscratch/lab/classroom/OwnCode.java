@@ -28,6 +28,11 @@ final class OwnCode {
             IntStream.rangeClosed(RUN, tokens.size()).forEach(end -> knownRuns.add(tokens.subList(end - RUN, end))));
     }
 
+    /** Returns true if a source has no fingerprint, whatever is known. */
+    static boolean isTooShort(String source) {
+        return words(tokens(source)) < FEWEST_WORDS;
+    }
+
     /** Returns a hash of the own part of a source. It is empty if that part is too short to tell anything. */
     Optional<String> fingerprint(String source) {
         var own = in(source);

@@ -60,14 +60,19 @@ record Rosters(Roster latest, Map<String, List<Roster.Person>> ofLabs) {
      */
     Rosters afterGrading(String lab, Roster given) {
         var people = of(lab);
-        if (hasTeams(given.people()) || !hasTeams(people) && hasTeams(latest.people())) {
-            people = latest.people();
-        } else if (!given.people().isEmpty()) {
-            var before = latest.predecessorsIn(people);
-            people = Stream.concat(latest.people().stream()
-                    .map(person -> person.inTeams(before.containsKey(person) ? before.get(person).teams() : List.of())),
-                people.stream().filter(old -> !before.containsValue(old) && !old.teams().isEmpty())).toList();
+        var keepsTeams = hasTeams(people) ? !hasTeams(given.people()) : !hasTeams(latest.people());
+        if (keepsTeams && given.people().isEmpty()) {
+            return with(lab, people);
         }
+        var before = latest.predecessorsIn(people);
+        var left = people.stream().filter(old -> !before.containsValue(old)
+            && latest.people().stream().noneMatch(person -> Names.isSame(person.name(), old.name())));
+        return with(lab, Stream.concat(latest.people().stream().map(person -> !keepsTeams ? person
+                : person.inTeams(before.containsKey(person) ? before.get(person).teams() : List.of())),
+            left.map(old -> keepsTeams ? old : old.inTeams(List.of()))).toList());
+    }
+
+    private Rosters with(String lab, List<Roster.Person> people) {
         var all = new TreeMap<>(ofLabs);
         all.put(lab, people);
         return new Rosters(latest, all);

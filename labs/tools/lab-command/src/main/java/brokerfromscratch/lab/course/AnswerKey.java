@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.steps.LabFile;
@@ -100,10 +101,14 @@ public sealed interface AnswerKey {
         /** True if most of the lines are there that this step adds, and that no later step replaces. */
         @Override
         public boolean hasFinishedCode(int step, Map<String, String> written) {
+            var theirs = linesOf(written);
+            if (theirs.isEmpty()) {
+                return false;
+            }
             var added = new HashSet<>(linesOf(lab.oursAfter(step).files()));
             added.removeAll(linesOf(lab.oursAfter(step - 1).files()));
             added.retainAll(linesOf(lab.pieces().programAfter(Integer.MAX_VALUE, 0)));
-            return added.stream().filter(linesOf(written)::contains).count() * 2 > added.size();
+            return added.stream().filter(theirs::contains).count() * 2 > added.size();
         }
 
         @Override
@@ -113,9 +118,8 @@ public sealed interface AnswerKey {
 
         @Override
         public Optional<Long> percentOurs(Map<String, String> written) {
-            var ours = longerLines(free(Set.of()));
             var theirs = linesOf(written);
-            var same = theirs.stream().filter(ours::contains).count();
+            var same = theirs.isEmpty() ? 0 : theirs.stream().filter(longerLines(free(Set.of()))::contains).count();
             return same * 4 > theirs.size() ? Optional.of(100 * same / theirs.size()) : Optional.empty();
         }
 

@@ -55,7 +55,7 @@ record Instructor(Path folder) {
         var results = IntStream.range(0, states.size()).mapToObj(i -> new TaskResult(TASKS.get(i).id(), TASKS.get(i).step(),
             TASKS.get(i).method(), states.get(i), "", states.get(i) == State.SOLVED ? false : null)).toList();
         var last = results.get(results.size() - 1).lab();
-        var sources = Map.of(SOURCE, "package ownbroker;\nclass Main { int version = %d; }\n".formatted(number));
+        var sources = Map.of(SOURCE, "package ownbroker;\nclass Main {\n int v%d;\n}\n".formatted(number));
         var sheet = Map.of("name", name, "lab", last, "time", Instant.ofEpochSecond(1_800_000_000L + number).toString());
         var file = Files.createDirectories(folder.resolve(path).getParent()).resolve(Path.of(path).getFileName());
         try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
