@@ -101,7 +101,7 @@ final class Feedback {
         var labs = Stream.concat(term.labs().stream(), rows.stream().map(row -> row.grade().lab())).distinct().toList();
         var total = rows.stream().anyMatch(Term.Row::isUncertain) ? "" : total(person);
         return TableEscapes.page("Feedback for " + person, "<p>" + total + rules() + "</p>\n" + each(labs, lab -> heading(lab)
-            + term.counted(person, lab).filter(row -> row.grade().state() != Grade.State.MISSING)
+            + term.counted(person, lab).filter(row -> !row.grade().origin().equals(Grade.Origin.NONE))
                 .map(row -> !row.isUncertain() ? section(row, paths)
                     : "<p>Several files have your name. Each has its own page.</p>\n")
                 .orElse("<p>Nothing was handed in.</p>\n")));

@@ -88,11 +88,11 @@ record Intake(List<Grade> earlier, List<Grade> run, boolean creditsHomework) {
             return isOtherWeek ? Filing.Use.NEVER : Filing.Use.IF_ALONE;
         }
 
-        /** If half of the class has a file for the later lab, too, then that lab's week is over and nobody is ahead. */
+        /** If over a third of the class has a file for the later lab, too, that lab's week is over and nobody is ahead. */
         private boolean haveOthersBothLabs(Grade grade, String later) {
             var others = new HashSet<>(namesByLab.getOrDefault(grade.labNumber(), Set.of()));
             others.removeAll(namesIn(grade));
-            return !others.isEmpty() && 2 * others.stream().filter(namesByLab.get(later)::contains).count() >= others.size();
+            return 3 * others.stream().filter(namesByLab.get(later)::contains).count() > others.size();
         }
 
         private static List<String> namesIn(Grade grade) {

@@ -109,7 +109,8 @@ final class Marks {
 
     private Grade earned(String person, Grade file) {
         if (file.madeFor().compareTo(file.labNumber()) < 0 && file.rank() == 0) {
-            return file.showing(Grade.State.NOT_GRADED, List.of("it has no work for this lab"), List.of());
+            return Grade.without(file.origin(), file.lab(), Grade.State.MISSING, "the only file has no work for this lab")
+                .withNotes(List.of(file.noteOnLab()));
         }
         return file.withOpen(task -> task.isSolved() && !partnersWhoBrought(task, person).isEmpty(), FROM_PARTNER);
     }

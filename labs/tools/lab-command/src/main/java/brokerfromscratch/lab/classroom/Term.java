@@ -235,7 +235,7 @@ final class Term {
     /** Returns the notes of a row on whose work it is, on its lab, on lateness, on our code in it, and on the unjudged tasks. */
     String notesInTotals(String person, Row row) {
         var madeFor = row.countsFor.contains(person) ? row.grade.noteOnLab() : "";
-        return row.grade.state() == Grade.State.MISSING ? ""
+        return row.grade.state() == Grade.State.MISSING ? madeFor
             : Stream.concat(ofOrigin(row.grade),
                     Stream.of(madeFor, row.grade.countsTasks() ? row.grade.firstFailure() : row.grade.ourShare(),
                         new SameAsOurs(row.grade.counted()).note()))

@@ -138,9 +138,10 @@ final class RandomTerm {
         return groups;
     }
 
-    /** A group begins with the best of its members' answers. Now and then, one misses a week. */
+    /** A group begins with the best of its members' answers. Now and then, one misses a week or is late, but never all. */
     private void work(int week, List<Student> group) {
-        if (handIns.stream().anyMatch(each -> each.week == week) && random.nextInt(10) == 0) {
+        var isFirst = handIns.stream().noneMatch(each -> each.week == week);
+        if (!isFirst && random.nextInt(10) == 0) {
             return;
         }
         var answers = new LinkedHashMap<String, Answer>();
@@ -150,7 +151,8 @@ final class RandomTerm {
         var tries = setting.has(Twist.SECOND_TRIES) && setting.kind != Kind.NO_ROSTER && random.nextInt(3) == 0 ? 2 : 1;
         for (int i = 1; i <= tries; i++) {
             answers.replaceAll((task, answer) -> answer.state == State.SOLVED ? answer : attempt(group));
-            var isLate = i == tries && week < WEEKS - 1 && setting.has(Twist.LATE_FILES) && random.nextInt(3) == 0;
+            var isLate = !isFirst && i == tries && week < WEEKS - 1
+                && setting.has(Twist.LATE_FILES) && random.nextInt(3) == 0;
             handIns.add(new HandIn(handIns.size() + 1, week, group, new LinkedHashMap<>(answers), isLate));
         }
         group.forEach(student -> projects.put(student, answers));

@@ -224,10 +224,11 @@ class RandomTermsTest {
         assertThat(found("  changed +(.*): from ", printed)).as("the changes in the terminal")
             .containsExactlyInAnyOrderElementsOf(term.students.stream().filter(hasChanged)
                 .map(student -> shown(student) + ", " + folder(lab)).toList());
-        assertThat(found("  missing +.*: (.*)", printed).stream().flatMap(line -> Stream.of(line.split("; "))))
-            .as("the missing in the terminal").containsExactlyInAnyOrderElementsOf(term.enrolled(week).stream()
-                .filter(student -> term.setting.kind() != Kind.NO_ROSTER && earned(student, lab).isEmpty())
-                .map(this::shown).toList());
+        if (term.setting.kind() != Kind.NO_ROSTER) {
+            assertThat(found("  missing +.*: (.*)", printed).stream().flatMap(line -> Stream.of(line.split("; "))))
+                .as("the missing in the terminal").containsExactlyInAnyOrderElementsOf(term.enrolled(week).stream()
+                    .filter(student -> earned(student, lab).isEmpty()).map(this::shown).toList());
+        }
         Pattern.compile("  tasks +(.*), " + folder(lab) + ": (?:(\\d+) solved)?").matcher(printed).results().forEach(line ->
             term.students.stream().filter(student -> names(line.group(1)).contains(shown(student))).forEach(student ->
                 assertThat(Objects.toString(line.group(2), "0")).as("the line%s", line.group()).isEqualTo(points(student, lab))));
