@@ -160,7 +160,7 @@ final class GradeBook {
      * @param creditsHomework see {@link Intake}
      */
     Term save(List<Grade> run, boolean creditsHomework) throws IOException {
-        var filed = new Intake(earlier, run, creditsHomework).filed(countingTasks);
+        var filed = new Intake(earlier, run, countingTasks, creditsHomework).filed();
         var labs = run.stream().map(Grade::lab).filter(lab -> !lab.isEmpty()).collect(Collectors.toCollection(TreeSet::new));
         var all = new ArrayList<>(earlier);
         all.removeIf(old -> (old.lab().isEmpty() || labs.contains(old.lab()))

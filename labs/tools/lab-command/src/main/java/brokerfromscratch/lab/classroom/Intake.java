@@ -14,28 +14,32 @@ import java.util.stream.Stream;
  * Gives each grade of a run its {@link Filing}.
  *
  * @param earlier         the grade book before this run
+ * @param countingTasks   the labs whose points are the solved tasks
  * @param creditsHomework true if the files for later labs compete with those for the graded one
  */
-record Intake(List<Grade> earlier, List<Grade> run, boolean creditsHomework) {
+record Intake(List<Grade> earlier, List<Grade> run, Set<String> countingTasks, boolean creditsHomework) {
 
     /**
      * Returns the grades to store. If people hand in together but for different labs, those who got further also get a grade in
      * each earlier lab, so that they don't lose its tasks.
-     *
-     * @param countingTasks the labs whose points are the solved tasks
      */
-    List<Grade> filed(Set<String> countingTasks) {
+    List<Grade> filed() {
         var filed = new ArrayList<Grade>();
         for (var lab : run.stream().map(Grade::lab).distinct().toList()) {
             var own = run.stream().filter(grade -> grade.lab().equals(lab)).toList();
             var further = run.stream().filter(grade -> countingTasks.contains(lab) && grade.lab().compareTo(lab) > 0
-                && !grade.tasks().isEmpty()).map(grade -> grade.asEarlier(lab)).toList();
+                && mayHaveTasks(grade)).map(grade -> grade.asEarlier(lab)).toList();
             var week = new Week(lab, Stream.concat(own.stream(), further.stream()).toList());
             own.forEach(grade -> filed.add(file(grade, week.useOf(grade))));
             further.forEach(grade -> filed.add(file(grade, isInBook(lab) && !creditsHomework ? Filing.Use.NEVER
                 : week.useOf(grade))));
         }
         return filed;
+    }
+
+    /** A file that an interrupted run hasn't reached must be filed as it would have been, for the run that continues. */
+    private boolean mayHaveTasks(Grade grade) {
+        return !grade.tasks().isEmpty() || grade.state() == Grade.State.RUN_AGAIN && countingTasks.contains(grade.lab());
     }
 
     /** A file that could count before keeps that right, so grading a lab again doesn't withdraw its credited homework. */

@@ -78,6 +78,15 @@ class TaskMarksTest {
     }
 
     @Test
+    @DisplayName("are the same for those who got further if the first run was interrupted")
+    void interrupted() throws IOException {
+        var further = sent("B", "day", SOLVED, SOLVED, SOLVED, OPEN);
+        run(BY_TASKS, sent("A", "day", SOLVED, OPEN), Grade.without(further.origin(), "32-a", Grade.State.RUN_AGAIN, "Ctrl-C"));
+
+        assertThat(run(BY_TASKS, sent("A", "day", SOLVED, OPEN), further).points("B")).isEqualTo(3);
+    }
+
+    @Test
     @DisplayName("leave out and name everybody with a task that couldn't be judged, but show what they have solved")
     void unjudged() throws IOException {
         run(BY_TASKS, sent("A", "day", OPEN, OPEN), sent("B", "day", SOLVED, NOT_TESTED), sent("C", "day", NOT_FOUND, NOT_FOUND));
