@@ -62,7 +62,7 @@ record Imports(Term term, HandEntered byHand, boolean withOptional, Terminal ter
         var graded = Set.copyOf(scores.keySet());
         var kept = new ArrayList<String>();
         scores.entrySet().removeIf(each -> byHand.instead(each.getValue(), export, each.getKey(), lab).filter(grade -> kept.add(
-            "%s, %s: the export has %s, which grade didn't give, so the import leaves out their %s"
+            "%s, %s: the export has %s, which isn't a mark of ours, so it stays in place of %s"
                 .formatted(each.getKey(), lab, grade, each.getValue().inWords()))).isPresent());
         var file = scores.isEmpty() ? null : ImportFile.of(export, lab, scores).orElse(null);
         if (file == null) {

@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.course;
 
-import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.steps.LabFile;
