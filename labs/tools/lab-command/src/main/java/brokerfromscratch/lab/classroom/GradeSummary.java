@@ -58,11 +58,11 @@ record GradeSummary(Term term, List<Grade> grades, Terminal terminal) {
         return row.grade().state() == Grade.State.MISSING;
     }
 
-    /** Names those who have nothing but a file for another lab, unless it's a later one that counts. */
+    /** Names those who have nothing but a file for another lab, unless the instructor has asked to grade later ones. */
     private Stream<String> otherLab(Grade file) {
-        var isEarlier = !file.noteOnLab().isEmpty();
+        var isOutOfTurn = !file.noteOnLab().isEmpty() || file.use() == Filing.Use.IF_ALONE;
         var people = term.peopleOf(file).stream().filter(person -> term.marks().result(person, file.lab())
-            .map(result -> isEarlier && result.file() == file).orElse(!file.isForItsLab())).toList();
+            .map(result -> isOutOfTurn && result.file() == file).orElse(!file.isForItsLab())).toList();
         return people.isEmpty() ? Stream.empty()
             : Stream.of("%s, %s: %s%s.".formatted(String.join(" & ", people), file.lab(), Grade.MADE_FOR, file.madeFor()));
     }

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.tasks.TaskResult.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class RandomTerm {
 
     private final Random random;
     private final List<String> tasks;
+    private final Set<Integer> weeksWithGap = new HashSet<>();
     private final Map<Student, Map<String, Answer>> projects = new HashMap<>();
 
     enum Kind { NO_ROSTER, LIST, TEAMS, CANVAS, MOODLE, WORKSHEET }
@@ -141,7 +143,7 @@ final class RandomTerm {
     /** A group begins with the best of its members' answers. Now and then, one misses a week or is late, but never all. */
     private void work(int week, List<Student> group) {
         var isFirst = handIns.stream().noneMatch(each -> each.week == week);
-        if (!isFirst && random.nextInt(10) == 0) {
+        if (!isFirst && random.nextInt(10) == 0 && mayMiss(week, group)) {
             return;
         }
         var answers = new LinkedHashMap<String, Answer>();
@@ -156,6 +158,12 @@ final class RandomTerm {
             handIns.add(new HandIn(handIns.size() + 1, week, group, new LinkedHashMap<>(answers), isLate));
         }
         group.forEach(student -> projects.put(student, answers));
+    }
+
+    /** If all files come at once and most people lack a week, nobody can tell those who have missed one from those ahead. */
+    private boolean mayMiss(int week, List<Student> group) {
+        return setting.layout != Layout.ONE_FOLDER_AT_THE_END
+            || (group.size() == 1 || setting.kind == Kind.TEAMS) && weeksWithGap.add(week);
     }
 
     private static Answer merged(Answer one, Answer other) {

@@ -84,7 +84,8 @@ class WeeksTest {
         handIn("in", "Bo", 31, OPEN);
         handIn("in", "Cy", 31, OPEN);
 
-        assertThat(instructor.grade("in", "--lab=31")).contains("Nora is also the name in a file for another lab");
+        assertThat(instructor.grade("in", "--lab=31")).contains("Nora is also the name in a file for another lab",
+            "Ada, 31-own-topics: The hand-in file was made for lab 32.");
         assertThat(instructor.marks(31)).containsExactly("Ada 1", "Bo 0", "Cy 0", "Nora 0");
     }
 
