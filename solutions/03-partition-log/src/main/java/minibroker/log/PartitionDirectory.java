@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import minibroker.runtime.Storage;
@@ -142,18 +144,23 @@ record PartitionDirectory(Storage storage, String name) {
 
     /**
      * Moves the files of a directory one by one, because Windows does not rename a directory in which a file is open. The topic's
-     * id is moved last, when the others cannot reappear: after a crash, no other topic may take them for its own.
+     * id is moved last, when the others cannot reappear: after a crash, no other topic may take them for its own. The oldest
+     * segment goes just before it, because a log without its beginning would pass for one whose old records were deleted.
      */
     private void moveFiles(String from, String to) throws IOException {
         storage.createDirectory(to);
-        for (var file : storage.list(from)) {
-            if (!file.equals(METADATA)) {
+        var files = new TreeSet<>(storage.list(from));
+        var last = new ArrayList<String>();
+        files.stream().filter(file -> file.endsWith(".log")).findFirst().ifPresent(last::add);
+        files.stream().filter(METADATA::equals).forEach(last::add);
+        for (var file : files.descendingSet()) {
+            if (!last.contains(file)) {
                 moveFile(from + "/" + file, to + "/" + file);
             }
         }
-        storage.forceDirectory(from);
-        if (storage.exists(from + "/" + METADATA)) {
-            storage.rename(from + "/" + METADATA, to + "/" + METADATA);
+        for (var file : last) {
+            storage.forceDirectory(from);
+            moveFile(from + "/" + file, to + "/" + file);
         }
         storage.delete(from);
     }

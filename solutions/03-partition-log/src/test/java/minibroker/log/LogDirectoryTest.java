@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.SplittableRandom;
 import minibroker.runtime.Storage;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.TopicIdPartition;
@@ -70,6 +71,22 @@ class LogDirectoryTest {
         replace("meta.properties", text("meta.properties").replace("version=3", "version=2"));
         world.restart();
         assertThat(text("meta.properties")).startsWith("version=3\n");
+    }
+
+    /** A follower would fetch only what comes after the rest, and could then lead without the oldest records. */
+    @Test
+    @DisplayName("never keeps a log without its beginning, if it's killed while it moves the files one by one, as on Windows")
+    void killedDuringAMove() {
+        for (int operation = 1; operation < 15; operation++) {
+            var other = new LogWorld(new Simulation(1)).with("internal.segment.bytes", "1000").start().appendSmall(40);
+            var folder = PartitionDirectory.of(other.node().env().storage(), LogWorld.READINGS.topicPartition());
+            other.node().killAtDiskOperation(operation);
+
+            other.call(() -> folder.moveAside(PartitionDirectory.DELETE, new SplittableRandom(1)));
+
+            assertThat(other.node().isUp()).as("the move has ended before the kill").isFalse();
+            assertThat(other.start().log().offsets().logStartOffset()).isZero();
+        }
     }
 
     @Test
