@@ -16,8 +16,8 @@ import minibroker.share.ShareRecord.StateOf;
  * one poll combines the responses of all leaders, so a poison pill could still take another broker's job with it.
  *
  * <p>A leader stores each delivery before it sends it. So the coordinator only has to refuse that write: the leader then takes
- * the delivery back, and tries again. It waits at most as long as a lock lasts, because the other leader may have failed.
- * Loop thread only. Kafka has no such rule.
+ * the delivery back, delivers other records for a moment, and tries again. It waits at most as long as a lock lasts, because
+ * the other leader may have failed. Loop thread only. Kafka has no such rule.
  */
 final class LastDeliveries {
     private final Map<Partition, StateOf> stored;
@@ -40,7 +40,12 @@ final class LastDeliveries {
             return false;
         }
         waitingSinceMs.keySet().retainAll(stored.keySet());
-        return nowMs - waitingSinceMs.computeIfAbsent(partition, first -> nowMs) < options.lockMs();
+        var sinceMs = waitingSinceMs.computeIfAbsent(partition, first -> nowMs);
+        var hasWaitedEnough = nowMs - sinceMs >= options.lockMs();
+        if (hasWaitedEnough) {
+            waitingSinceMs.remove(partition);
+        }
+        return !hasWaitedEnough;
     }
 
     /** Returns the offsets of the records that are on their last delivery. */

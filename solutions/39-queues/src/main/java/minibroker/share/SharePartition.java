@@ -27,6 +27,7 @@ final class SharePartition {
     /** How long an acknowledgement waits for a coordinator: enough for an election, and less than the timeout of clients. */
     private static final int PATIENCE_MS = 15_000;
     private static final int IDLE_MS = 60_000;
+    private static final int PASS_LAST_MS = 2 * StateWriter.RETRY_MS;
 
     private final ShareLeader leader;
     private final String groupId;
@@ -41,6 +42,7 @@ final class SharePartition {
     private Span next;                                              // likewise
     private int stateEpoch;
     private boolean isReading;
+    private boolean passesLast;                                     // because another broker has a last delivery in flight
     private boolean hasReportedDisk;
     private long lastUsedMs;
     private long timerMs = Long.MAX_VALUE;                          // when the locks are examined next
@@ -117,7 +119,19 @@ final class SharePartition {
         } else if (timerMs <= leader.nowMs()) {
             expireLocks(leader.nowMs());
         }
+        if (error == Errors.OPERATION_NOT_ATTEMPTED && !passesLast) {       // see LastDeliveries
+            passLast(true);
+            leader.loop().schedule(PASS_LAST_MS, () -> passLast(false));
+        }
         leader.wakeSoon(partition);
+    }
+
+    private void passLast(boolean passes) {
+        passesLast = passes;
+        if (!isClosed()) {
+            changed();
+            leader.wakeSoon(partition);
+        }
     }
 
     private void continueFrom(ShareState from) {
@@ -135,7 +149,7 @@ final class SharePartition {
     /** Must be called after each change of the records. */
     private void changed() {
         state = records.state();
-        next = state.nextToDeliver(options.limits());
+        next = state.nextToDeliver(options.limits(), passesLast);
         var firstExpiryMs = state.locks().mapToLong(Lock::untilMs).min().orElse(Long.MAX_VALUE);
         if (firstExpiryMs < timerMs) {
             cancelTimer();

@@ -87,11 +87,18 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
      * Otherwise, one that crashes each worker (a poison pill) would use up their deliveries.
      */
     Span nextToDeliver(ShareLimits limits) {
+        return nextToDeliver(limits, false);
+    }
+
+    /** The same, but it can pass over the last deliveries. */
+    Span nextToDeliver(ShareLimits limits, boolean passesLast) {
         var first = startOffset;
         var end = startOffset + limits.window();
         for (var range : ranges) {
             if (range.state() != RecordState.AVAILABLE) {
                 first = range.first() == first ? range.end() : first;
+            } else if (isBeforeLastDelivery(range, limits) && passesLast && range.first() == first) {
+                first = range.end();
             } else if (isBeforeLastDelivery(range, limits)) {
                 return new Span(first, Math.min(end, range.first() == first ? first + 1 : range.first()));
             }

@@ -101,6 +101,7 @@ class InFlightRecordsTest {
         assertThat(records.state().nextToDeliver(LIMITS)).isEqualTo(new Span(0, 2));
         records.acquire(ANN, 0, 2, 2);
         assertThat(records.state().nextToDeliver(LIMITS)).isEqualTo(new Span(2, 3));
+        assertThat(records.state().nextToDeliver(LIMITS, true).first()).as("if that must wait").isGreaterThan(2);
     }
 
     @Test
