@@ -43,6 +43,7 @@ final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final long PAUSE_MS = 100;                  // one of the two brokers has old metadata
     private static final long SAVE_AGAIN_MS = 5_000;
+    private static final int WAIT_WHILE_SAVING_MS = 10;        // the next request reports a log start, for which a client waits
 
     /** A partition since the beginning of a leader epoch. */
     private static final class Followed {
@@ -67,6 +68,7 @@ final class ReplicaFetcher {
     private FollowerSession<Followed> session;                             // null if the next request must name all partitions
     private boolean isFetching;
     private boolean isSubmitted;
+    private int savingStarts;
 
     ReplicaFetcher(int leader, ReplicaFetchers shared) {
         this.leader = leader;
@@ -173,6 +175,9 @@ final class ReplicaFetcher {
         var data = shared.newRequest().setReplicaState(
                 new ReplicaState().setReplicaId(shared.nodeId()).setReplicaEpoch(shared.brokerEpoch()));
         session.drainTo(data);
+        if (savingStarts > 0) {
+            data.setMaxWaitMs(Math.min(data.maxWaitMs(), WAIT_WHILE_SAVING_MS));
+        }
         var request = new FetchRequest(data, PeerVersions.of(ApiKeys.FETCH));
         shared.peers().<FetchResponse>send(address, request, shared.timeoutMs(), (response, failure) -> {
             isFetching = false;
@@ -208,10 +213,14 @@ final class ReplicaFetcher {
         var saved = shared.logs().savedLogStart(log);
         if (saved < log.offsets().logStartOffset() && !each.isSavingStart) {
             each.isSavingStart = true;
-            shared.logs().saveLogStart(log, isSaved -> shared.loop().schedule(isSaved ? 0 : SAVE_AGAIN_MS, () -> {
-                each.isSavingStart = false;
-                fetchSoon(each.partition);
-            }));
+            savingStarts++;
+            shared.logs().saveLogStart(log, isSaved -> {
+                savingStarts--;
+                shared.loop().schedule(isSaved ? 0 : SAVE_AGAIN_MS, () -> {
+                    each.isSavingStart = false;
+                    fetchSoon(each.partition);
+                });
+            });
         }
         return saved;
     }
