@@ -150,7 +150,7 @@ final class ClientRequests {
         var groups = putGroups(leader, autoCreation);
         putTransactions(leader, transactional, groups);
         putShareGroups(groups);
-        ProvenLeaderHandler.wrapAll(table, notified(new LeadershipProof(barrier, topic -> true)));
+        ProvenLeaderHandler.wrapAll(table, notified(new LeadershipProof(barrier, topic -> true)), metadata::image, partitions);
         ProvenCoordinatorHandler.wrapAll(table, notified(new LeadershipProof(barrier, Topic::isInternal)), groups.offsets());
         return table;
     }

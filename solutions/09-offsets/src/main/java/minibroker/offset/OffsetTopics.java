@@ -39,7 +39,7 @@ final class OffsetTopics {
                 ByteBuffer.allocate(ID_BYTES).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).flip()));
     }
 
-    /** Notes the topic of an offset that is being replayed. Any offsets in an earlier topic with this name are deleted by then. */
+    /** Notes the topic of an offset that is being replayed. Those in an earlier topic with this name are deleted by then. */
     void add(String groupId, String topic, List<RecordHeader> headers) {
         idsByGroup.computeIfAbsent(groupId, id -> new TreeMap<>())
                 .put(topic, idIn(headers).orElseGet(() -> idIn(log.imageOfRecords(groupId), topic)));

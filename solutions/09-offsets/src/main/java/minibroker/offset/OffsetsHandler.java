@@ -270,8 +270,8 @@ public final class OffsetsHandler {
                 .collect(Collectors.groupingBy(TopicPartition::topic, LinkedHashMap::new, Collectors.toList()));
         byTopic.forEach((topic, partitions) -> {
             var answers = new OffsetDeleteResponsePartitionCollection(partitions.size() + 1);
-            partitions.forEach(each -> answers.add(
-                    new OffsetDeleteResponsePartition().setPartitionIndex(each.partition()).setErrorCode(errors.get(each).code())));
+            partitions.forEach(each -> answers.add(new OffsetDeleteResponsePartition().setPartitionIndex(each.partition())
+                    .setErrorCode(errors.get(each).code())));
             data.topics().add(new OffsetDeleteResponseTopic().setName(topic).setPartitions(answers));
         });
         return new OffsetDeleteResponse(data);

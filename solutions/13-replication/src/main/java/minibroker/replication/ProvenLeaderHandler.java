@@ -2,7 +2,10 @@ package minibroker.replication;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import minibroker.metadata.LeadershipProof;
+import minibroker.metadata.MetadataImage;
+import minibroker.produce.Partitions;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
@@ -29,27 +32,28 @@ import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
  * <p>Without the proof, those partitions get NOT_LEADER_OR_FOLLOWER, and the client retries. Other responses don't wait. Kafka
  * relies on the leader epoch that a client remembers, but a client forgets it when it bootstraps again. Loop thread only.
  */
-public record ProvenLeaderHandler(LeadershipProof proof, ApiHandler next) implements ApiHandler {
+public record ProvenLeaderHandler(LeadershipProof proof, Supplier<MetadataImage> image, Partitions partitions, ApiHandler next)
+        implements ApiHandler {
 
     private static final short RETRY = Errors.NOT_LEADER_OR_FOLLOWER.code();
 
     /** Wraps the handlers whose answers depend on a partition's log. ListOffsets only reads it, so it needs no proof. */
-    public static void wrapAll(RequestTable table, LeadershipProof proof) {
+    public static void wrapAll(RequestTable table, LeadershipProof proof, Supplier<MetadataImage> image, Partitions partitions) {
         for (var api : List.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.OFFSET_FOR_LEADER_EPOCH, ApiKeys.DELETE_RECORDS)) {
-            table.wrap(api, handler -> new ProvenLeaderHandler(proof, handler));
+            table.wrap(api, handler -> new ProvenLeaderHandler(proof, image, partitions, handler));
         }
     }
 
     @Override
     public void handle(ApiContext context, AbstractRequest request, Responder reply) {
         var isFollower = request instanceof FetchRequest fetch && fetch.isFromFollower();   // it always names the leader's epoch
-        next.handle(context, request, isFollower ? reply : proven(reply));
+        next.handle(context, request, isFollower ? reply : proven(request, reply));
     }
 
-    private Responder proven(Responder reply) {
+    private Responder proven(AbstractRequest request, Responder reply) {
         var endedBefore = proof.ended();
         return new WatchedResponder(reply, (response, send) -> {
-            var withdrawals = response == null ? List.<Runnable>of() : withdrawals(response);
+            var withdrawals = response == null ? List.<Runnable>of() : withdrawals(request, response);
             if (withdrawals.isEmpty()) {
                 send.run();
                 return;
@@ -64,18 +68,30 @@ public record ProvenLeaderHandler(LeadershipProof proof, ApiHandler next) implem
     }
 
     /** Returns an action for each answer that needs a proof. It replaces that answer by the retriable error. */
-    private static List<Runnable> withdrawals(AbstractResponse response) {
+    private List<Runnable> withdrawals(AbstractRequest request, AbstractResponse response) {
         var actions = new ArrayList<Runnable>();
         if (response.data() instanceof ProduceResponseData data) {
             data.responses().forEach(topic -> topic.partitionResponses().forEach(each -> check(each, actions)));
         } else if (response.data() instanceof FetchResponseData data) {
             data.responses().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
+            if (!actions.isEmpty() && isOnlyBeforeStart((FetchRequest) request, actions.size())) {
+                actions.clear();
+            }
         } else if (response.data() instanceof OffsetForLeaderEpochResponseData data) {
             data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
         } else if (response.data() instanceof DeleteRecordsResponseData data) {
             data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
         }
         return actions;
+    }
+
+    /** Returns true if all these answers are for offsets that were deleted. A successor doesn't bring those back. */
+    private boolean isOnlyBeforeStart(FetchRequest request, int answers) {
+        var now = image.get();
+        return answers == request.data().topics().stream().mapToLong(topic -> topic.partitions().stream().filter(asked ->
+                now.partition(topic.topicId(), asked.partition()).or(() -> now.partition(topic.topic(), asked.partition()))
+                        .flatMap(partitions::find).map(Partitions.Hosted::log)
+                        .filter(log -> asked.fetchOffset() < log.offsets().logStartOffset()).isPresent()).count()).sum();
     }
 
     private static void check(ProduceResponseData.PartitionProduceResponse answer, List<Runnable> actions) {

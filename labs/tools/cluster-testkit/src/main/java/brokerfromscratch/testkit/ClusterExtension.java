@@ -105,7 +105,8 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
                 var log = broker.lastWords(Integer.MAX_VALUE);
                 return hasDied ? Optional.of(ProgramWatch.died("the broker", log)) : ProgramWatch.failedRequest(log);
             } catch (IOException e) {
-                return Optional.of(new AssertionError("the broker has died, and its log cannot be read", e)).filter(any -> hasDied);
+                return hasDied ? Optional.of(new AssertionError("the broker has died, and its log cannot be read", e))
+                    : Optional.empty();
             }
         }
 

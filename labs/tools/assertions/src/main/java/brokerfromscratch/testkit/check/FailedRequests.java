@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Finds a request whose code has thrown. The broker logs that and goes on, and a client's retry or a timer can hide it.
@@ -29,8 +28,8 @@ final class FailedRequests extends PrintStream {
     /** Returns the failure for the first such request in a log, once its exception is there. */
     static Optional<AssertionError> in(List<String> log) {
         var report = log.stream().dropWhile(line -> !FAILED.matcher(line).find()).skip(1).limit(LINES_SHOWN).toList();
-        return report.size() < LINES_SHOWN ? Optional.empty() : Optional.of(new AssertionError("a request has failed in the broker: "
-            + report.stream().map(line -> line.replace("\t", "  ")).collect(Collectors.joining("\n"))));
+        return report.size() < LINES_SHOWN ? Optional.empty() : Optional.of(
+            new AssertionError("a request has failed in the broker: " + String.join("\n", report).replace("\t", "  ")));
     }
 
     Optional<AssertionError> first() {

@@ -57,6 +57,8 @@ class ReplacedLeaderCheck {
 
             assertThat(List.of(cluster.askOnce(old, 12, tooFar), cluster.askOnce(old, 4, laterEpoch))).allSatisfy(answer ->
                     assertThat(answer.map(TransactionRequests::errorOf)).hasValue(Errors.NOT_LEADER_OR_FOLLOWER));
+            var beforeStart = cluster.askOnce(old, 12, SimReader.request(SimulatedCluster.PARTITION, -1));
+            assertThat(beforeStart.map(TransactionRequests::errorOf)).hasValue(Errors.OFFSET_OUT_OF_RANGE);
             var read = cluster.askOnce(old, 12, SimReader.request(SimulatedCluster.PARTITION, 0));
             assertThat(read.map(TransactionRequests::errorOf)).hasValue(Errors.NONE);
         });

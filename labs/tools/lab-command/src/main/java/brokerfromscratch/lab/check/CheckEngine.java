@@ -95,7 +95,8 @@ public final class CheckEngine implements AutoCloseable {
         progress.takeOver(passed);
         isAbandoned = false;
         if (sandbox.isOn()) {
-            var given = Stream.of(job.sources(), job.finished(), job.checks(), job.signatures(), job.work().resolve(WorkLock.FILE));
+            var given = Stream.of(job.sources(), job.finished(), job.checks(), job.signatures(),
+                job.work().resolve(WorkLock.FILE));
             sandbox = sandbox.writing(job.work()).reading(given.filter(Objects::nonNull).toList());
         }
         while (!progress.isOver() && !listener.isCancelled()) {

@@ -77,7 +77,7 @@ public final class Sandbox {
             new TreeMap<>()).reading(SYSTEM.stream().map(Path::of).toList()).reading(jdk());
         var trial = Processes.run(sandbox.builder(Processes.java("-version"), Path.of("/")));
         if (trial.exitCode() != 0) {
-            throw new LabException("bubblewrap can't start Java: " + trial.output().lines().findFirst().orElse("no reason given"));
+            throw new LabException("bubblewrap can't start Java: " + trial.output().lines().findFirst().orElse("no reason"));
         }
         return sandbox;
     }

@@ -64,7 +64,7 @@ record ExtraChecks(Map<CourseLab, Map<String, String>> byLab) {
         }
         files.forEach((path, file) -> classesIn(file.unit().getTypeDecls()).forEach(type -> {
             if (hasChecks(type) && !running.contains(nameOf(type))) {
-                throw new WrongUse("%s in %s would not run: the name of a class with checks must end with Check, and match its file"
+                throw new WrongUse("%s in %s would not run: the name of a class with checks must end with Check, like its file's"
                     .formatted(nameOf(type), path));
             }
             requireNoneInside(type, path);

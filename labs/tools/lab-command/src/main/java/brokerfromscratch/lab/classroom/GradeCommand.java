@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
     "If it's interrupted, run the same command to resume. The exit code is 3 if something must be run again.",
     "Example: ./lab grade ../week-1 --lab 31 --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
-    private static final String UNPROTECTED = "This runs other people's code as you: it can read your files and use your network. ";
+    private static final String UNPROTECTED =
+        "This runs other people's code as you: it can read your files and use your network. ";
     private static final String NO_SANDBOX = """
         nothing was graded, because hand-ins run in a sandbox, and there is none here (%s). Choose one of these:
           %s

@@ -50,7 +50,7 @@ class SandboxTest {
             lab.check("CountCheck", "@Step(1)", """
                 file java.nio.file.Files.readString(java.nio.file.Path.of("%s"));
                 variable System.getenv("HOME").length();
-                parentsVariable java.nio.file.Files.readString(java.nio.file.Path.of("/proc/1/environ")).split("HOME=")[1].length();
+                ofParent java.nio.file.Files.readString(java.nio.file.Path.of("/proc/1/environ")).split("HOME=")[1].length();
                 port new java.net.Socket("127.0.0.1", %d).close();
                 checks java.nio.file.Files.writeString(java.nio.file.Path.of("../labs/98-tally/src/test/java/x"), "");
                 ownPort new java.net.Socket("localhost", new java.net.ServerSocket(0).getLocalPort()).close();
@@ -59,7 +59,7 @@ class SandboxTest {
             assertThat(check(lab, sandbox).checks()).filteredOn(CheckResult::passed).extracting(CheckResult::method)
                 .containsExactly("ownPort");
             assertThat(check(lab, Sandbox.NONE).checks()).filteredOn(check -> !check.passed()).extracting(CheckResult::method)
-                .as("without a sandbox").isSubsetOf("parentsVariable");
+                .as("without a sandbox").isSubsetOf("ofParent");
         }
     }
 
