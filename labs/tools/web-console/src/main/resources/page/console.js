@@ -5,12 +5,14 @@ import {queue} from './queues.js';
 import * as views from './views.js';
 
 const SHOWN_RECORDS = 100;
+const CHANGES = ['write', 'set', 'reset', 'delete', 'traffic'];
 const $ = id => document.getElementById(id);
 const chosen = name => new URLSearchParams(location.hash.slice(1)).get(name);
 const tab = () => ['graphs', 'groups', 'records', 'topics'].find(name => name === chosen('tab')) ?? 'replicas';
 
 let stream;
 let view;
+const defaults = {};
 let topic = '';
 let lines = [];
 let page = 0;
@@ -18,13 +20,19 @@ let settingsTimer;
 
 // ---- from the server ----
 
-const topicNames = () => Object.keys(view?.topics ?? {}).sort().sort((a, b) => a.startsWith('__') - b.startsWith('__'));
+const isInternal = name => name.startsWith('_');
+const topicNames = () => Object.keys(view?.topics ?? {}).sort().sort((a, b) => isInternal(a) - isInternal(b));
+const exists = () => topicNames().includes(topic);
 
-/** Until the user chooses a topic, Records shows the quiet one, where a typed line does not scroll away. */
+/**
+ * Until the user chooses a topic, Records shows the quiet one, where a typed line does not scroll away. The page never leaves a
+ * topic by itself, even a deleted one, because a form may have been filled for it.
+ */
 function wantedTopic() {
-  const names = topicNames();
-  return [chosen('topic'), tab() === 'records' && 'greetings', 'readings', topic, names[0]]
-    .find(name => names.includes(name)) ?? '';
+  const names = topicNames().filter(name => !isInternal(name));
+  const kind = tab() === 'records' ? 'greetings' : 'readings';
+  defaults[kind] ??= [kind, 'readings', topic, names[0]].find(name => names.includes(name));
+  return chosen('topic') ?? defaults[kind] ?? '';
 }
 
 /** A hidden page does not listen, because a browser opens only six connections to one server. */
@@ -45,7 +53,8 @@ function listen() {
     view = latest;
     topic === wantedTopic() ? render() : listen();
   });
-  on('records', arrived => showRecords([...lines, ...arrived]));
+  on('records', arrived => showRecords(
+    [...new Map([...lines, ...arrived].map(line => [`${line.partition} ${line.offset}`, line])).values()]));
   on('problem', problem => say(problem.text, 'error'));
   stream.onopen = () => {
     $('offline').hidden = true;
@@ -64,7 +73,10 @@ function render() {
   document.querySelectorAll('[data-panel]').forEach(each => each.hidden = each.dataset.panel !== tab());
   show($('controller'), views.controller(view));
   show($('brokers'), views.brokers(view));
-  show($('topic'), topicNames().map(name => h('option', name)));
+  show($('topic'), !exists() && h('option', {value: topic, disabled: ''}, 'choose one'),
+    topicNames().map(name => h('option', {value: name}, name)));
+  show($('doubt'), views.doubt(view, topic, exists()));
+  document.querySelectorAll('#write fieldset, #acks, [data-action^=add-]').forEach(each => each.disabled = !exists());
   select($('topic'), topic);
   select($('acks'), view.traffic?.topic === topic ? view.traffic.acks : 'off');
   show($('traffic'), views.traffic(view, topic));
@@ -74,7 +86,7 @@ function render() {
   show($('groups'), tab() === 'groups' && views.groups(view, topic));
   show($('queues'), tab() === 'groups' && view.queues.map(queue));
   show($('description'), views.description(view, topic));
-  $('existing').hidden = !topic;
+  $('existing').hidden = !exists();
   $('create').elements.replicas.defaultValue ||= Math.min(3, view.nodes.length);
   const before = list.parentNode.textContent;
   show($('alerts'), views.alerts(view));
@@ -104,7 +116,7 @@ function watchSettings() {
   const asked = topic;
   let pending = false;
   const load = async () => {
-    if (!pending) {
+    if (!pending && exists()) {
       pending = true;
       const content = await post('settings').then(views.settings, error => h('p.note', error.message));
       pending = false;
@@ -141,6 +153,10 @@ async function post(action, fields) {
 
 /** Sends an action, and shows the error, or the text that `done` returns for the response. */
 async function act(action, fields, done = () => '') {
+  if (CHANGES.includes(action) && isInternal(topic) && !confirm(`${topic} is an internal topic. A change can break the groups, `
+    + 'transactions or schemas that it stores. Change it anyway?')) {
+    return render();
+  }
   const slow = setTimeout(() => say('Waiting for the cluster …'), 1000);
   try {
     say(done(await post(action, fields)));
@@ -191,6 +207,8 @@ document.onclick = event => {
     if (confirm(`Delete the topic ${topic} with all its records?`)) {
       act('delete', {}, () => 'The topic is deleted.');
     }
+  } else if (data.action === 'reset') {
+    act('reset', data, () => `${data.setting} has its default again.`);
   } else if (data.action) {
     act(data.action, data);
   }

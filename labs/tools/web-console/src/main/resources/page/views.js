@@ -11,6 +11,12 @@ const BUTTONS = {
   start: 'Start it again, with its data',
 };
 
+const MARKS = {
+  OPEN: () => [h('span.badge.waiting', {title: 'A transaction that began here or earlier is still open, so a consumer with '
+    + 'read_committed waits before this record'}, 'uncommitted'), ' '],
+  ABORTED: () => [h('span.badge.waiting', {title: 'A consumer with read_committed skips this record'}, 'aborted'), ' '],
+};
+
 const digits = new Intl.NumberFormat('en');
 const number = value => value == null ? '–' : digits.format(value);
 const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
@@ -22,6 +28,9 @@ const shortened = text => h('span', {title: text}, text.replace(/([\w.-]{22})[\w
 const table = (titles, rows) => h('table',
   h('thead', h('tr', titles.map(title => h('th', title)))),
   h('tbody', rows.map(cells => h('tr', cells.map((cell, i) => h('td', {'data-title': titles[i]}, cell))))));
+
+const answers = ({nodes}, broker) => nodes.some(node => node.id === broker && node.answers);
+const isCertain = (view, broker) => view.isKnown && answers(view, broker);
 
 export function controller({controller}) {
   return controller ? `Controller: node ${controller.id}${controller.epoch == null ? '' : `, epoch ${controller.epoch}`}`
@@ -36,6 +45,13 @@ export function lost({lost}, topic) {
   return Object.hasOwn(lost, topic) && `${number(lost[topic])} acknowledged and lost`;
 }
 
+export function doubt({isKnown}, topic, exists) {
+  if (!isKnown) {
+    return 'No broker has recent metadata, so this page shows the last state that it knew.';
+  }
+  return topic && !exists && `There is no topic ${topic}. Choose another one above.`;
+}
+
 export function whoseCode({whoseCode}) {
   return whoseCode.map(line => line.startsWith('Yours') ? h('b', `${line}. `) : `${line} `);
 }
@@ -48,7 +64,7 @@ export function brokers(view) {
     return h(`article.broker.${up ? '' : 'down'}`, {id: `broker-${node.id}`},
       h('div.row', h('h2', `Broker ${node.id}`), up && view.controller?.id === node.id && h('span.badge', 'controller'),
         h('b.state', `${up ? '●' : '✕'} ${state}`)),
-      h('p.soft', `${node.address} · leads ${count(node.leads, 'partition')}`),
+      h('p.soft', `${node.address} · ${isCertain(view, node.id) || !node.leads ? 'leads' : 'led'} ${count(node.leads, 'partition')}`),
       process && h('div.buttons', ['kill', state === 'paused' ? 'resume' : 'pause', 'stop', 'start'].map(button =>
         h('button', {'data-action': 'broker', 'data-id': node.id, 'data-button': button, title: BUTTONS[button],
           'aria-label': `${button} broker ${node.id}`, disabled: !process.buttons.includes(button)}, button))));
@@ -58,7 +74,7 @@ export function brokers(view) {
 export function replicas(view, topic, page) {
   const all = view.partitions;
   if (!all.length) {
-    return note('There is no topic to show. You can create one under Topics.');
+    return !topic && note('There is no topic to show. You can create one under Topics.');
   }
   const last = Math.ceil(all.length / PARTITIONS_ON_A_PAGE) - 1;
   const first = Math.min(page, last) * PARTITIONS_ON_A_PAGE;
@@ -68,7 +84,7 @@ export function replicas(view, topic, page) {
     last > 0 && h('div.row', h('button', {'data-page': page - 1, disabled: page === 0}, 'Previous'),
       `${first} to ${shown.at(-1).index} of ${number(all.length)}`,
       h('button', {'data-page': page + 1, disabled: page >= last}, 'Next')),
-    shown.map(each => partition(each, view.nodes, waitingMs[each.index]))];
+    shown.map(each => partition(each, view, waitingMs[each.index]))];
 }
 
 /** Returns the offsets at the two ends of the bars. On a scale from 0, a lag of ten records would soon be invisible. */
@@ -82,19 +98,20 @@ function scale({replicas, highWatermark}) {
   return {from, at: offset => `--at: ${((offset ?? from) - from) / length}`};
 }
 
-function partition(partition, nodes, waitingMs) {
+function partition(partition, view, waitingMs) {
   const {from, at} = scale(partition);
   const rows = partition.replicas.map(replica => {
-    const [kind, role] = replica.broker === partition.leader ? ['leader', '★ leader']
-      : replica.inSync ? ['in-sync', '✓ in sync'] : ['behind', '✕ not in sync'];
-    const answers = nodes.some(node => node.id === replica.broker && node.answers);
-    return h(`div.replica.${kind}.${answers ? '' : 'silent'}`,
+    const isKnown = isCertain(view, replica.broker);
+    const [kind, role] = replica.broker === partition.leader ? ['leader', isKnown ? '★ leader' : '? was leader']
+      : replica.inSync ? ['in-sync', isKnown ? '✓ in sync' : '? was in sync'] : ['behind', '✕ not in sync'];
+    const isSilent = !answers(view, replica.broker);
+    return h(`div.replica.${kind}.${isSilent ? 'silent' : ''}.${isKnown || kind === 'behind' ? '' : 'unknown'}`,
       h('span.name', `Broker ${replica.broker}`), h('span.role', role),
       h(`div.track.${from ? 'cut' : ''}`, {title: `The bar begins at offset ${number(from)}`},
         h('div.bar', {style: at(replica.logEndOffset)}),
         partition.highWatermark != null && h('div.watermark', {style: at(partition.highWatermark)})),
-      h('span.end', {title: answers ? 'Log end offset' : 'The last log end offset seen'},
-        number(replica.logEndOffset), !answers && '?'));
+      h('span.end', {title: isSilent ? 'The last log end offset seen' : 'Log end offset'},
+        number(replica.logEndOffset), isSilent && '?'));
   });
   return h('article.partition', {id: `partition-${partition.index}`, style: `--digits: ${number(from * 2 + 1000).length}`},
     h('div.row', h('h3', `Partition ${partition.index}`),
@@ -133,7 +150,7 @@ function group({name, state, coordinator, members, positions}, monitors) {
 
 export function records(lines) {
   return lines.length ? table(['Partition', 'Offset', 'Key', 'Value'],
-    lines.map(line => [line.partition, number(line.offset), preview(line.key), preview(line.value)]).reverse())
+    lines.map(line => [line.partition, number(line.offset), preview(line.key), [MARKS[line.mark]?.(), preview(line.value)]]).reverse())
     : note('Waiting for records. They appear here as they arrive, the newest first.');
 }
 

@@ -26,9 +26,12 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -47,7 +50,7 @@ import org.apache.kafka.common.utils.internals.LogContext;
  * <p>A silent broker delays the caller once, by a second. While that request is pending, all others return nothing immediately.
  */
 final class BrokerConnection implements AutoCloseable {
-    private static final short METADATA_VERSION = 7;
+    private static final short METADATA_VERSION = 10;                // has the ids of topics; the small broker stops earlier
     private static final short LIST_OFFSETS_VERSION = 5;
     private static final int WAIT_MS = 1_000;
     private static final int SOCKET_TIMEOUT_MS = 30_000;
@@ -61,6 +64,7 @@ final class BrokerConnection implements AutoCloseable {
     private volatile Future<AbstractResponse> pending;
     private long failedMs = Events.nowMs();
     private boolean answers;
+    private short metadataVersion;
 
     BrokerConnection(String address, Login login) {
         this.address = address;
@@ -83,7 +87,12 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     Optional<MetadataResponse> metadata() {
-        return ask(MetadataRequest.Builder.allTopics().build(METADATA_VERSION)).map(MetadataResponse.class::cast);
+        if (!answers) {
+            ask(new ApiVersionsRequest.Builder().build((short) 0)).map(ApiVersionsResponse.class::cast).ifPresent(versions ->
+                metadataVersion = (short) Math.min(METADATA_VERSION, versions.apiVersion(ApiKeys.METADATA.id).maxVersion()));
+        }
+        return answers ? ask(MetadataRequest.Builder.allTopics().build(metadataVersion)).map(MetadataResponse.class::cast)
+            : Optional.empty();
     }
 
     /** Returns where these partitions end for a consumer. Only their leader answers this. */

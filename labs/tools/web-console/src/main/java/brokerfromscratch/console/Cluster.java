@@ -5,8 +5,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.apache.kafka.common.TopicPartition;
 
-/** The brokers and the partitions at one moment. An offset is the last one that a broker has reported, or null. */
-record Cluster(List<Node> nodes, SortedMap<String, List<Partition>> topics) {
+/**
+ * The brokers and the partitions at one moment. An offset is the last one that a broker has reported, or null.
+ *
+ * @param isKnown false if no broker has recent metadata, so that the topics are from an earlier moment
+ */
+record Cluster(List<Node> nodes, SortedMap<String, List<Partition>> topics, boolean isKnown) {
     static final int NOBODY = -1;
 
     record Node(int id, String address, boolean answers, long leads) {}
@@ -17,6 +21,11 @@ record Cluster(List<Node> nodes, SortedMap<String, List<Partition>> topics) {
         boolean isInSync(int broker) {
             return replicas.stream().anyMatch(replica -> replica.broker() == broker && replica.inSync());
         }
+    }
+
+    /** Without a majority, a broker that believes that it leads may have been replaced. */
+    boolean hasMajority() {
+        return 2 * nodes.stream().filter(Node::answers).count() > nodes.size();
     }
 
     /** Returns the partitions in the order of their numbers; none if there is no such topic. */

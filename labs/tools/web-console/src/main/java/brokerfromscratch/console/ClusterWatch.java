@@ -27,8 +27,9 @@ final class ClusterWatch implements AutoCloseable {
     private final SortedMap<Integer, String> addresses = new TreeMap<>();       // also of brokers that have left the metadata
     private final Map<TopicPartition, Long> highWatermarks = new HashMap<>();
     private final Map<TopicPartition, Map<Integer, Long>> logEndOffsets = new HashMap<>();
+    private final NewestMetadata newest = new NewestMetadata();
     private List<PartitionMetadata> partitions = List.of();
-    private volatile Cluster latest = new Cluster(List.of(), new TreeMap<>());
+    private volatile Cluster latest = new Cluster(List.of(), new TreeMap<>(), false);
 
     ClusterWatch(String bootstrapServers, Login login, Events events) {
         this.bootstrap = Stream.of(bootstrapServers.split(",", -1)).map(String::strip).toList();
@@ -71,11 +72,12 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     void look() {
-        readMetadata();
+        var isKnown = readMetadata();
         readOffsets();
         var before = latest;
         latest = new Cluster(addresses.keySet().stream().map(this::node).toList(), partitions.stream().collect(
-            Collectors.groupingBy(PartitionMetadata::topic, TreeMap::new, Collectors.mapping(this::view, Collectors.toList()))));
+            Collectors.groupingBy(PartitionMetadata::topic, TreeMap::new, Collectors.mapping(this::view, Collectors.toList()))),
+            isKnown);
         for (var change : Changes.between(before, latest)) {
             if (Changes.isAboutLeader(change)) {
                 events.mark(0, change);
@@ -85,17 +87,20 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    /** Asks the broker that has been answering for the longest time, because one that has just returned may be behind. */
-    private void readMetadata() {
-        connections.values().stream().sorted(Comparator.comparingLong(BrokerConnection::answersSinceMs))
-            .flatMap(connection -> connection.metadata().stream()).findFirst().ifPresent(metadata -> {
-                metadata.brokers().forEach(node -> addresses.put(node.id(), Utils.formatAddress(node.host(), node.port())));
-                partitions = metadata.topicMetadata().stream().flatMap(topic -> topic.partitionMetadata().stream())
-                    .sorted(Comparator.comparingInt(PartitionMetadata::partition)).toList();
-            });
+    /** Returns false if no broker has recent metadata. */
+    private boolean readMetadata() {
+        var answers = connections.values().stream().flatMap(connection -> connection.metadata().stream()
+            .map(metadata -> new NewestMetadata.Answer(metadata, connection.answersSinceMs()))).toList();
+        var chosen = newest.choose(answers, latest.hasMajority(), Events.nowMs());
+        chosen.ifPresent(metadata -> {
+            metadata.brokers().forEach(node -> addresses.put(node.id(), Utils.formatAddress(node.host(), node.port())));
+            partitions = metadata.topicMetadata().stream().flatMap(topic -> topic.partitionMetadata().stream())
+                .sorted(Comparator.comparingInt(PartitionMetadata::partition)).toList();
+        });
         var existing = new HashSet<>(names(partition -> true));
         highWatermarks.keySet().retainAll(existing);
         logEndOffsets.keySet().retainAll(existing);
+        return chosen.isPresent();
     }
 
     /**

@@ -34,7 +34,7 @@ final class Console implements AutoCloseable {
     record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
         Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
         Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events, Map<String, Long> lost,
-        List<String> whoseCode, List<QueueWatch.Queue> queues) {}
+        List<String> whoseCode, List<QueueWatch.Queue> queues, boolean isKnown) {}
 
     private interface Watch {
         void look() throws InterruptedException;
@@ -124,7 +124,7 @@ final class Console implements AutoCloseable {
         return new View(now.nodes(), mapped(processes, BrokerProcess::status), controller.latest(),
             mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), groups.latest(),
             monitors.status(), past == null ? null : past().alerts(), events.latest(), losses.latest(), whoseCode,
-            queues.latest());
+            queues.latest(), now.isKnown());
     }
 
     /** Lets the page say which classes in the brokers are the learner's. */

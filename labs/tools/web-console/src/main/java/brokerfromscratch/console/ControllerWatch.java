@@ -31,6 +31,9 @@ final class ControllerWatch implements AutoCloseable {
     void look() throws InterruptedException {
         try {
             var found = ask();
+            if (isOlder(found)) {
+                return;
+            }
             answeredMs = Events.nowMs();
             if (found != null && !found.equals(latest)) {
                 events.add("Node " + found.id() + " is the controller"
@@ -43,6 +46,14 @@ final class ControllerWatch implements AutoCloseable {
                 latest = null;
             }
         }
+    }
+
+    /** A node that returns from a pause names its old controller for a moment. A new cluster at that address goes on doing so. */
+    private boolean isOlder(Controller found) {
+        if (found == null || found.epoch() == null || latest == null || latest.epoch() == null) {
+            return false;
+        }
+        return found.epoch() < latest.epoch() && Events.nowMs() - answeredMs <= FORGET_AFTER_MS;
     }
 
     private Controller ask() throws ExecutionException, InterruptedException {

@@ -17,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.MemberAssignment;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -85,15 +86,24 @@ final class GroupWatch implements AutoCloseable {
         var readers = new TreeMap<TopicPartition, String>(BY_NAME);
         offsets.keySet().forEach(partition -> readers.put(partition, null));
         var members = new ArrayList<Member>();
+        var clientIds = group.members().stream()
+            .collect(Collectors.groupingBy(MemberDescription::clientId, Collectors.counting()));
         for (var member : group.members()) {
             var partitions = member.assignment().topicPartitions();
-            partitions.forEach(partition -> readers.put(partition, member.clientId()));
-            members.add(new Member(member.consumerId(), member.clientId(), names(member.assignment()),
+            var name = nameOf(member, clientIds.get(member.clientId()) > 1);
+            partitions.forEach(partition -> readers.put(partition, name));
+            members.add(new Member(member.consumerId(), name, names(member.assignment()),
                 member.memberEpoch().orElse(null), member.targetAssignment().map(GroupWatch::names).orElse(null)));
         }
         members.sort(Comparator.comparing(Member::id));
         return new Group(group.groupId(), group.groupState().toString(), group.coordinator().id(), members,
             readers.keySet().stream().map(each -> position(each, readers.get(each), offsets.get(each))).toList());
+    }
+
+    /** Many programs keep their library's client id, so members that share one get the end of their member id, too. */
+    private static String nameOf(MemberDescription member, boolean isShared) {
+        var id = member.consumerId();
+        return isShared ? member.clientId() + " (…" + id.substring(Math.max(0, id.length() - 6)) + ")" : member.clientId();
     }
 
     private static List<String> names(MemberAssignment assignment) {

@@ -15,6 +15,9 @@ import org.apache.kafka.common.TopicPartition;
  *   the old leader has acknowledged    97  98  99  100  101  102
  *   the new leader acknowledges                    100             so three readings are lost
  * </pre>
+ *
+ * <p>Without a majority, nobody is elected. So an offset that is given again then comes from a leader that was replaced, and
+ * with {@code acks=1}, it's the new reading that will be lost.
  */
 final class LossDetector {
     private static final int REMEMBERED = 10_000;                    // of one partition
@@ -29,6 +32,7 @@ final class LossDetector {
 
     private final Events events;
     private final Map<TopicPartition, Deque<Acknowledged>> acknowledged = new HashMap<>();
+    private final Map<TopicPartition, Deque<Acknowledged>> byReplacedLeader = new HashMap<>();
     private final Map<TopicPartition, ShortLog> shortLogs = new HashMap<>();
     private final Map<String, Long> lost = new HashMap<>();
 
@@ -42,8 +46,16 @@ final class LossDetector {
     }
 
     /** Must be called in the order in which the producer gets its responses. */
-    synchronized void acknowledged(TopicPartition partition, long offset, String acks) {
+    synchronized void acknowledged(TopicPartition partition, long offset, String acks, Cluster cluster) {
         var readings = acknowledged.computeIfAbsent(partition, first -> new ArrayDeque<>());
+        var doomed = byReplacedLeader.get(partition);
+        var isFromReplacedLeader = doomed != null ? offset == doomed.getLast().offset + 1
+            : !cluster.hasMajority() && !readings.isEmpty() && offset <= readings.getLast().offset;
+        if (isFromReplacedLeader) {
+            byReplacedLeader.computeIfAbsent(partition, first -> new ArrayDeque<>()).addLast(new Acknowledged(offset, acks));
+            return;
+        }
+        Optional.ofNullable(byReplacedLeader.remove(partition)).ifPresent(gone -> report(partition, gone));
         loseFrom(partition, offset);
         readings.addLast(new Acknowledged(offset, acks));
         if (readings.size() > REMEMBERED) {
@@ -54,6 +66,7 @@ final class LossDetector {
     /** Finds a loss while the producer is off, and forgets the topics that were deleted. */
     synchronized void look(Cluster cluster, long nowMs) {
         acknowledged.keySet().removeIf(partition -> cluster.partition(partition).isEmpty());
+        byReplacedLeader.keySet().retainAll(acknowledged.keySet());
         lost.keySet().retainAll(cluster.topics().keySet());
         acknowledged.forEach((partition, readings) -> {
             var log = logOfLeader(cluster, partition, nowMs)
@@ -67,9 +80,9 @@ final class LossDetector {
         });
     }
 
-    /** Empty while the leader is silent, because its last offset is out of date then. */
+    /** Empty while the leader is silent or may have been replaced, because its last offset is out of date then. */
     private static Optional<ShortLog> logOfLeader(Cluster cluster, TopicPartition name, long nowMs) {
-        return cluster.partition(name).stream()
+        return cluster.partition(name).stream().filter(any -> cluster.isKnown() && cluster.hasMajority())
             .filter(partition -> cluster.nodes().stream().anyMatch(node -> node.id() == partition.leader() && node.answers()))
             .flatMap(partition -> partition.replicas().stream().filter(replica -> replica.broker() == partition.leader()))
             .filter(replica -> replica.logEndOffset() != null)
@@ -83,6 +96,10 @@ final class LossDetector {
             gone.addFirst(readings.removeLast());
         }
         shortLogs.remove(partition);
+        report(partition, gone);
+    }
+
+    private void report(TopicPartition partition, Deque<Acknowledged> gone) {
         if (!gone.isEmpty()) {
             lost.merge(partition.topic(), (long) gone.size(), Long::sum);
             events.loss(inWords(partition, gone));

@@ -28,6 +28,7 @@ final class Traffic implements AutoCloseable {
     private final String topic;
     private final String acks;
     private final KafkaProducer<String, String> producer;
+    private final Supplier<Cluster> cluster;
     private final Events events;
     private final LossDetector losses;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
@@ -43,6 +44,7 @@ final class Traffic implements AutoCloseable {
         this.topic = topic;
         this.acks = acks;
         this.producer = clients.producer(acks, Integer.MAX_VALUE);
+        this.cluster = cluster;
         this.events = events;
         this.losses = losses;
         thread.scheduleWithFixedDelay(() -> send(cluster.get().partitions(topic).size()), 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
@@ -69,7 +71,7 @@ final class Traffic implements AutoCloseable {
             producer.send(new ProducerRecord<>(topic, partition, "container-" + partition, reading),
                 (stored, failure) -> {
                     if (failure == null && stored.hasOffset() && !thread.isShutdown()) {       // or the next producer is ahead
-                        losses.acknowledged(new TopicPartition(topic, partition), stored.offset(), acks);
+                        losses.acknowledged(new TopicPartition(topic, partition), stored.offset(), acks, cluster.get());
                     }
                     end(partition, sentMs, failure);
                 });

@@ -30,6 +30,7 @@ class ChangesTest {
     private static Cluster cluster(int partitions, int leader, Set<Integer> inSync) {
         var replicas = Stream.of(1, 2, 3).map(id -> new Cluster.Replica(id, inSync.contains(id), 0L)).toList();
         return new Cluster(List.of(), new TreeMap<>(Map.of("readings",
-            IntStream.range(0, partitions).mapToObj(index -> new Cluster.Partition(index, leader, 0, 0L, replicas)).toList())));
+            IntStream.range(0, partitions).mapToObj(index -> new Cluster.Partition(index, leader, 0, 0L, replicas)).toList())),
+            true);
     }
 }

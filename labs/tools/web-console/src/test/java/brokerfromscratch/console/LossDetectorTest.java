@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -20,14 +21,14 @@ class LossDetectorTest {
 
     @BeforeEach
     void acknowledge() {
-        LongStream.of(97, 98, 100, 101, 103).forEach(offset -> losses.acknowledged(PARTITION, offset, "1"));
+        LongStream.of(97, 98, 100, 101, 103).forEach(offset -> losses.acknowledged(PARTITION, offset, "1", cluster(0, true)));
     }
 
     @Test
     @DisplayName("are lost if one of their offsets is given again, and are counted once")
     void givenAgain() {
-        losses.acknowledged(PARTITION, 100, "all");
-        losses.acknowledged(PARTITION, 101, "all");
+        losses.acknowledged(PARTITION, 100, "all", cluster(0, true));
+        losses.acknowledged(PARTITION, 101, "all", cluster(0, true));
 
         assertThat(losses.latest()).isEqualTo(Map.of("readings", 3L));
         assertThat(events.latest()).singleElement().extracting(Events.Event::text).asString()
@@ -50,14 +51,29 @@ class LossDetectorTest {
         losses.look(cluster(101, false), 5_000);
         losses.look(cluster(101, true), 6_000);
         losses.look(cluster(103, true), 10_000);
-        losses.look(new Cluster(List.of(), new TreeMap<>()), 20_000);
-        losses.acknowledged(PARTITION, 0, "1");
+        losses.look(new Cluster(List.of(), new TreeMap<>(), true), 20_000);
+        losses.acknowledged(PARTITION, 0, "1", cluster(0, true));
 
         assertThat(events.latest()).isEmpty();
     }
 
+    @Test
+    @DisplayName("are not lost because a leader that answers alone has a shorter log, but those that it acknowledges are")
+    void replacedLeader() {
+        var alone = new Cluster(Stream.of(1, 2, 3).map(id -> new Cluster.Node(id, "", id == 2, 1)).toList(),
+            cluster(50, true).topics(), true);
+        losses.look(alone, 0);
+        losses.look(alone, 6_000);
+        LongStream.of(50, 51).forEach(offset -> losses.acknowledged(PARTITION, offset, "1", alone));
+        assertThat(events.latest()).isEmpty();
+
+        losses.acknowledged(PARTITION, 104, "1", cluster(105, true));
+
+        assertThat(events.latest()).singleElement().extracting(Events.Event::text).asString().contains("offsets 50 to 51");
+    }
+
     private static Cluster cluster(long end, boolean answers) {
         return new Cluster(List.of(new Cluster.Node(2, "", answers, 1)), new TreeMap<>(Map.of("readings",
-            List.of(new Cluster.Partition(0, 2, 1, end, List.of(new Cluster.Replica(2, true, end)))))));
+            List.of(new Cluster.Partition(0, 2, 1, end, List.of(new Cluster.Replica(2, true, end)))))), true);
     }
 }
