@@ -210,15 +210,44 @@ function addCopyButtons() {
   }
 }
 
+/**
+ * Lets the names in a table that doesn't fit break, if possible after a dot.
+ * @param {Element} table
+ */
+function tighten(table) {
+  table.classList.add('tight');
+  for (const code of table.querySelectorAll('td code:not(:has(*))')) {
+    code.replaceChildren(...code.textContent.split(/(?<=\.)/).flatMap(part => [part, document.createElement('wbr')]));
+  }
+}
+
 /** Lets the keyboard reach a listing or a table while it is too wide for its place, so that the arrow keys can scroll it. */
 function makeWideBlocksFocusable() {
   const observer = new ResizeObserver(changes => {
     for (const {target} of changes) {
+      if (target.scrollWidth > target.clientWidth && target.matches('table')) requestAnimationFrame(() => tighten(target));
       if (target.scrollWidth > target.clientWidth) target.setAttribute('tabindex', '0');
       else target.removeAttribute('tabindex');
     }
   });
   for (const block of document.querySelectorAll('article :is(pre, table)')) observer.observe(block);
+}
+
+/** Without a script, Menu and Close are links, which lose the reader's place in the page. */
+function addPhoneMenu() {
+  const menu = /** @type {HTMLElement} */ (document.getElementById('course'));
+  const [open, close] = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.open-course, .close-course'));
+  /** @type {(isOpen: boolean, event: Event) => void} */
+  const toggle = (isOpen, event) => {
+    event.preventDefault();
+    menu.classList.toggle('is-open', isOpen);
+    (isOpen ? close : open).focus({preventScroll: true});
+    showCurrentPage();
+  };
+  open.addEventListener('click', event => toggle(true, event));
+  close.addEventListener('click', event => location.hash === '#course' || toggle(false, event));
+  menu.addEventListener('keydown', event => event.key === 'Escape' && menu.matches('.is-open') && toggle(false, event));
+  menu.addEventListener('click', event => /** @type {Element} */ (event.target).closest('li a') && menu.classList.remove('is-open'));
 }
 
 makeWideBlocksFocusable();
@@ -229,4 +258,4 @@ addCopyButtons();
 showCurrentPage();
 markCurrentSection();
 addEventListener('scroll', markCurrentSection, {passive: true});
-addEventListener('hashchange', () => location.hash === '#course' && showCurrentPage());     // the menu on a phone
+addPhoneMenu();

@@ -97,6 +97,12 @@ const taught = wanted => {
 };
 
 /**
+ * Returns the page with this name in its address. People use that name, even if its title is another.
+ * @param {string} wanted in lower case
+ */
+const addressed = wanted => asHits(site.sectionsOfTheBook.filter(({ id }) => id === wanted.replaceAll(' ', '-') + '.html'), wanted);
+
+/**
  * Returns the rows and sections of the manuals that have a matching name, with the settings first.
  * @param {string} wanted in lower case
  * @param {(name: string) => boolean} matches
@@ -121,7 +127,7 @@ const literal = (wanted, ranked) => asHits([...new Set([...ranked.map(hit => hit
  */
 const lookedUp = (wanted, ranked) => {
   const exact = named(wanted);
-  if (!/\w([._]|: )\w|--\w|^lab [a-z]/.test(wanted)) return [...taught(wanted), ...exact];
+  if (!/\w([._]|: )\w|--\w|^lab [a-z]/.test(wanted)) return [...taught(wanted), ...addressed(wanted), ...exact];
   const longer = exact.length ? [] : named(wanted, name => name.includes(wanted));
   const inside = (wanted.match(/[a-z\d]+([._][a-z\d]+)+/g) ?? []).flatMap(name => named(name).slice(0, 1));
   return [...exact, ...taught(wanted), ...longer, ...inside, ...literal(wanted, ranked)];
@@ -180,6 +186,13 @@ const show = async () => {
   found.hidden = wanted.length < 2;
 };
 
+/** Waits for the index, because a fast reader presses Enter before it has loaded. */
+const openFirstHit = async () => {
+  const wanted = field.value;
+  await show();
+  if (field.value === wanted && !found.hidden) found.querySelector('a')?.click();
+};
+
 /** @param {number} step */
 const move = step => {
   const places = [field, ...found.querySelectorAll('a')];
@@ -204,9 +217,8 @@ document.addEventListener('keydown', event => {
   } else if (!found.hidden && (event.key === 'ArrowDown' || event.key === 'ArrowUp')) {
     event.preventDefault();
     move(event.key === 'ArrowDown' ? 1 : -1);
-  } else if (!found.hidden && event.key === 'Enter' && document.activeElement === field) {
-    if (prepared) found.querySelector('a')?.click();
-    else show();
+  } else if (event.key === 'Enter' && document.activeElement === field) {
+    openFirstHit();
   }
 });
 document.addEventListener('click', event => {

@@ -49,6 +49,8 @@ const TOOLS = `
 
 class Board {
   isWide = false;
+  /** A board is first drawn when it's chosen, because measuring all of them would take seconds. */
+  drawnWidth = 0;
   hasBrokers = true;
   hintsShown = 0;
 
@@ -175,6 +177,11 @@ class Board {
 
   // ---- what the page tells each board ----
 
+  /** Returns what names this board in the address of the page, with the moves so far. */
+  address() {
+    return this.game.answer.undo ? this.game.answer.address : this.root.id;
+  }
+
   /** @param {boolean} isChosen */
   setChosen(isChosen) {
     this.root.hidden = !isChosen;
@@ -206,7 +213,7 @@ class Board {
 
   onWin() {
     this.part('.advice').replaceChildren();
-    if (!this.game.answer.mine) {
+    if (!this.game.answer.mine && !this.game.isBorrowed) {
       saveWin(this.name);
     }
     this.revealOutcome();
@@ -308,11 +315,8 @@ class Board {
   }
 
   followWidth() {
-    this.fitPicture();
-    let width = this.root.offsetWidth;
     new ResizeObserver(() => {
-      if (width !== this.root.offsetWidth) {
-        width = this.root.offsetWidth;
+      if (!this.root.hidden && this.drawnWidth !== this.root.offsetWidth) {
         requestAnimationFrame(() => this.fitPicture());
       }
     }).observe(this.root);
@@ -320,7 +324,8 @@ class Board {
 
   /** Draws the picture that fits the board's width. A hidden picture cannot be measured, so a board that appears needs this. */
   fitPicture() {
-    this.isWide = this.root.offsetWidth >= WIDE_PX;
+    this.drawnWidth = this.root.offsetWidth;
+    this.isWide = this.drawnWidth >= WIDE_PX;
     this.root.classList.toggle('is-wide', this.isWide);
     this.part('.screen').replaceChildren();
     this.show(this.game.answer);

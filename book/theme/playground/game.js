@@ -33,6 +33,8 @@ class Game {
   clock = 'running';
   isSlow = false;
   isInFilm = false;
+  /** True while all moves are from a link, so that a win isn't the reader's. */
+  isBorrowed = false;
   /** The timer of the next step, or of a film's next frame. */
   timer = 0;
   /** Requests are made one after the other, because each continues the answer to the one before. */
@@ -63,6 +65,7 @@ class Game {
 
   /** @param {string} word */
   move(word) {
+    this.isBorrowed &&= word === 'step' || word === 'next';
     this.ask(() => `${this.answer.address},${word}`, answer => this.arrive(answer));
   }
 
@@ -74,6 +77,12 @@ class Game {
   /** @param {string} address */
   open(address) {
     this.ask(() => address, answer => this.stopAt(answer));
+  }
+
+  /** @param {string} address */
+  openLink(address) {
+    this.isBorrowed ||= address !== this.answer.address;
+    this.open(address);
   }
 
   undo() {

@@ -47,7 +47,7 @@ class Tabs {
   onClick(board) {
     this.choose(board);
     if (board.hasAddress) {
-      history.replaceState(null, '', `#${board.root.id}`);
+      history.replaceState(null, '', `#${board.address()}`);
     }
   }
 
@@ -55,8 +55,11 @@ class Tabs {
   choose(chosen) {
     for (const [index, board] of this.boards.entries()) {
       this.tabs[index].ariaPressed = String(board === chosen);
-      board.setChosen(board === chosen);
+      if (board !== chosen) {
+        board.setChosen(false);
+      }
     }
+    chosen.setChosen(true);                                // last, so that the browser doesn't lay out the others
     const tab = this.tabs[this.boards.indexOf(chosen)];
     const strip = tab.parentElement;                       // it scrolls on a phone
     strip?.scrollTo({left: tab.offsetLeft - (strip.offsetWidth - tab.offsetWidth) / 2});

@@ -89,6 +89,9 @@ class Player {
       const step = {ArrowLeft: this.step - 1, ArrowRight: this.step + 1, Home: 0, End: this.last}[event.key];
       if (step !== undefined && !event.altKey && !event.ctrlKey && !event.metaKey) {
         event.preventDefault();
+        if (this.figure.closest('.challenge') && step >= 0 && step <= this.last) {
+          event.stopPropagation();                          // a deck steps only its own recordings, so it would turn the page
+        }
         this.go(step);
       } else if (event.key === ' ' && event.target === this.root) {
         event.preventDefault();
