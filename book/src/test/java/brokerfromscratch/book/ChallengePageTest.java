@@ -115,6 +115,19 @@ class ChallengePageTest {
     }
 
     @Test
+    @DisplayName("isn't won by opening somebody's link, and keeps its moves in the address when the reader comes back to its tab")
+    void borrowedWin() {
+        open("playground.html", "body");
+        browser.run("location.hash = 'challenge=twice&moves=lose-response,send,wait'");
+        await(".outcome", "You did it");
+
+        browser.run("['one-kill', 'twice'].forEach(name => document.querySelector(`.tabs [data-name=${name}]`).click())");
+
+        assertThat(browser.texts(".tabs .is-won[data-name=twice]")).isEmpty();
+        assertThat(browser.run("return location.hash")).asString().contains("moves=lose-response,send");
+    }
+
+    @Test
     @DisplayName("shows a win that an earlier release has saved")
     void releasedWin() {
         open("index.html", "body");

@@ -161,6 +161,25 @@ class ReadingTest {
     }
 
     @Test
+    @DisplayName("keeps the reader's place while the menu is opened and closed")
+    void menuKeepsThePlace() {
+        browser.open(CHAPTER_02, ".open-course");
+        browser.run("scrollTo({top: 3000, behavior: 'instant'}); document.querySelector('.open-course').click()");
+
+        browser.click(".close-course");
+
+        assertThat(browser.run("return [scrollY, document.querySelector('#course').offsetHeight]")).isEqualTo(List.of(3000L, 0L));
+    }
+
+    @Test
+    @DisplayName("opens a page by the name in its address, even if Enter comes before the index")
+    void earlyEnter() {
+        browser.open(CHAPTER_02, "#search").get(0).sendKeys("playground\n");
+
+        eventually(() -> assertThat(browser.run("return location.href")).asString().endsWith("/playground.html"));
+    }
+
+    @Test
     @DisplayName("finds a term however it is spelled: first in the glossary, then where it is taught")
     void search() {
         browser.open(CHAPTER_38, "#search").get(0).sendKeys("Zero copy");

@@ -155,6 +155,18 @@ class WorkshopPageTest {
     }
 
     @Test
+    @DisplayName("steps through a challenge's solution with the right arrow, and stays on its slide")
+    void arrowInSolution() {
+        var slider = openSolution();
+        browser.run("arguments[0].closest('.player').focus()", slider);
+
+        browser.actions().sendKeys(Keys.ARROW_RIGHT).perform();
+
+        assertThat(slider.getDomProperty("value")).isEqualTo("1");
+        assertThat(browser.run("return Reveal.getCurrentSlide().id")).isEqualTo(CHALLENGE);
+    }
+
+    @Test
     @DisplayName("leaves the arrow keys to a slider that was reached with Tab")
     void sliderByKeyboard() {
         var slider = openSolution();

@@ -99,6 +99,7 @@ class PageTest {
         browser.click("[data-action=delete]");
         browser.confirm();
         Browser.eventually(() -> assertThat(browser.texts("#topic option")).contains("readings").doesNotContain("alarms"));
+        browser.awaitText("#doubt", "There is no topic alarms");
     }
 
     @Test
