@@ -13,6 +13,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RecordDeserializationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.WakeupException;
 
 /** Processes each reading at least once and in order, or puts it into the dead-letter topic. It never sleeps. */
@@ -28,6 +29,7 @@ final class Monitor {
     private final Duration firstPause;
     private final Work work;
     private final Map<TopicPartition, Retry> retries = new HashMap<>();
+    private boolean uncommitted;
 
     /** @param firstPause after the first failure of a record; each further pause is twice as long */
     Monitor(Properties settings, DeadLetters deadLetters, Duration firstPause, Work work) {
@@ -68,12 +70,13 @@ final class Monitor {
             for (var partition : records.partitions()) {
                 process(partition, records.records(partition));
             }
-            if (!records.isEmpty()) {
-                commit();
-            }
+            uncommitted |= !records.isEmpty();
         } catch (RecordDeserializationException e) {
             deadLetters.add(e);
             consumer.seek(e.topicPartition(), e.offset() + 1);
+            uncommitted = true;
+        }
+        if (uncommitted) {
             commit();
         }
     }
@@ -108,11 +111,14 @@ final class Monitor {
     // end::retry[]
 
     /** Commits the positions. That of a paused partition is its failed record. */
+    // tag::commit[]
     private void commit() {
         try {
             consumer.commitSync();
-        } catch (CommitFailedException | RebalanceInProgressException e) {
-            // The next poll joins the group again. If a partition has moved, its new owner repeats these records.
+            uncommitted = false;
+        } catch (CommitFailedException | RebalanceInProgressException | TimeoutException e) {
+            // We try again after the next poll. If a partition has moved by then, its new owner repeats these records.
         }
     }
+    // end::commit[]
 }

@@ -69,6 +69,17 @@ class MonitorTest {
         assertThat(topics.committed("monitors", 0)).isEqualTo(1);
     }
 
+    @Test
+    @DisplayName("repeats a commit that a rebalance has interrupted, although no further reading arrives")
+    void rejectedCommit() throws Exception {
+        topics.send(0, "c1=-18");
+        var fault = cluster.next("OffsetCommit").failWith("REBALANCE_IN_PROGRESS");
+        start(Duration.ofMillis(50));
+
+        eventually().until(() -> topics.committed("monitors", 0) == 1);
+        assertThat(fault.hits()).isEqualTo(1);
+    }
+
     // tag::unreadable[]
     @Test
     @DisplayName("gets past a record that cannot be read, but only when its dead letter is stored")
