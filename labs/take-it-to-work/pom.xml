@@ -146,6 +146,37 @@
   </build>
 
   <profiles>
+    <!-- In the book's repository, the tests include its exercise. A copy of this project has none, and can drop this profile. -->
+    <profile>
+      <id>exercise</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../failure-tests/src/shipping/YourTest.java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>../failure-tests/src</source>
+                    <source>../failure-tests/answers</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- -Ptestcontainers: each test class gets Apache Kafka in a container, in place of the broker in its own JVM -->
     <profile>
       <id>testcontainers</id>
