@@ -27,10 +27,14 @@ final class Timetables extends BlockMacroProcessor {
         if (!Files.exists(root.resolve("slides/workshops/" + name + ".yaml"))) {
             problems.add("slides/workshops/" + name + ".yaml", "a page shows its timetable, but the file is missing");
         }
-        // The decks are built after the book, so a faulty workshop must not stop it.
-        parseContent(parent, Workshop.read(root, name, new Problems()).map(Timetables::table)
-            .orElse(List.of("This timetable can't be shown; `./lab slides " + name + "` says why.")));
+        parseContent(parent, lines(root, name));
         return null;
+    }
+
+    /** Returns the timetable as AsciiDoc. The decks are built after the book, so a faulty workshop must not stop it. */
+    static List<String> lines(Path root, String name) {
+        return Workshop.read(root, name, new Problems()).map(Timetables::table)
+            .orElse(List.of("This timetable can't be shown; `./lab slides " + name + "` says why."));
     }
 
     static List<String> table(Workshop workshop) {

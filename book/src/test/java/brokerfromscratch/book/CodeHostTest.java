@@ -94,6 +94,16 @@ class CodeHostTest {
     }
 
     @Test
+    @DisplayName("shows each timetable of the instructor's guide as a table")
+    void timetables() throws IOException {
+        var page = Path.of("book", "teaching.adoc");
+
+        assertThat(found("(?s)<caption[^>]*>[^<]*<code>\\./lab slides ([\\w-]+)</code></caption>", converted(page)))
+            .contains("first-service").isEqualTo(Pattern.compile("(?m)^timetable::([\\w-]+)").matcher(text(page)).results()
+                .map(macro -> macro.group(1)).toList());
+    }
+
+    @Test
     @DisplayName("has all its pictures, and each carries its style")
     void pictures() throws IOException {
         for (var page : pages()) {

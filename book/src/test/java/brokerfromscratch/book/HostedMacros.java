@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the stand-ins for our macros: a plain listing for code, and a sentence for what only the site can do. */
+/** Makes the stand-ins for our macros: a plain listing or table, or a sentence for what only the site can do. */
 final class HostedMacros {
     private static final Path FIRST_KILL = Path.of("labs", "tools", "playground", "first-kill.svg");
 
@@ -39,8 +39,7 @@ final class HostedMacros {
             case "recording" -> recording(target, options.get("rule"), page);
             case "challenge" -> challenges(target, page);
             case "recordings" -> onTheSite("lists and plays them", page);
-            case "timetable" -> onTheSite("shows the timetable of link:%s[this workshop]"
-                .formatted(Sources.linkTo(Path.of("slides", "workshops", target + ".yaml"), page)), page);
+            case "timetable" -> String.join("\n", Timetables.lines(sources.root(), target)) + "\n";
             case "typical-mistakes" -> onTheSite("lists these mistakes, lab by lab", page);
             case "include" -> otherPage(target, page);
             default -> throw new IllegalArgumentException(page + ": HostedMacros.java has no stand-in for " + macro + "::");

@@ -3,6 +3,7 @@ package brokerfromscratch.book;
 import brokerfromscratch.lab.marks.StandIns;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,7 +16,8 @@ import java.util.stream.Collectors;
  *   a plantuml block                                         its picture, from book/pictures/generated
  *   recording::                                              one still, and the command that plays it
  *   challenge::                                              its goal, its folded solution, and that command
- *   a guided way, a timetable, a generated list              a sentence that leads to the site
+ *   timetable::                                              the table
+ *   a guided way, a generated list                           a sentence that leads to the site
  *   an include of another page                               a link to that page
  * </pre>
  *
@@ -52,8 +54,10 @@ record HostedPage(Sources sources, HostedListings listings, HostedMacros macros,
             return StandIns.paired(original, HostedMacros.onTheSite("has a guided way here, for typing every line", page));
         }
         if (block.group("macro") != null) {
-            var standIn = macros.standIn(block.group("macro"), block.group("target"), block.group("options"), page);
-            return StandIns.paired(original, standIn);
+            var isKept = block.group("macro").equals("timetable") && !listings.readsEditableFiles();   // instructors adapt a day
+            var kept = isKept ? StandIns.find(original, text) : Optional.<String>empty();
+            return StandIns.paired(original, kept.isPresent() ? kept.get()
+                : macros.standIn(block.group("macro"), block.group("target"), block.group("options"), page));
         }
         if (block.group("role") != null) {              // on the site, the style sheet labels a box
             var label = PaperPage.LABELS.get("[." + block.group("role") + "]");

@@ -10,6 +10,7 @@ import brokerfromscratch.testkit.PublicProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.DisplayName;
@@ -26,7 +27,7 @@ class WorkshopDaysTest {
     private static final Pattern EXERCISE = Pattern.compile("chapter (\\d\\d), \"(.+?)\"");
 
     @ParameterizedTest
-    @ValueSource(strings = {"applications", "operations", "scratch", "scratch-2", "scratch-3"})
+    @ValueSource(strings = {"applications", "first-service", "operations", "scratch", "scratch-2", "scratch-3"})
     @DisplayName("nobody works for more than 90 minutes without a break")
     void breaks(String day) {
         var minutes = 0;
@@ -37,7 +38,7 @@ class WorkshopDaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"applications", "operations", "scratch", "scratch-2", "scratch-3"})
+    @ValueSource(strings = {"applications", "first-service", "operations", "scratch", "scratch-2", "scratch-3"})
     @DisplayName("each part begins at a round time, and ends when the next one begins")
     void roundTimes(String day) {
         var workshop = Workshop.read(ROOT, day, new Problems()).orElseThrow();
@@ -49,7 +50,7 @@ class WorkshopDaysTest {
 
     @ParameterizedTest
     @CsvSource({"storage, short", "clusters, short", "day-1, short", "day-2, short", "applications, applications",
-        "operations, operations"})
+        "first-service, applications", "operations, operations"})
     @DisplayName("a class on the large broker chooses its own route before it starts a lab, so that it isn't told to leave")
     void route(String day, String route) {
         var beforeFirstLab = Workshop.read(ROOT, day, new Problems()).orElseThrow().slides().stream()
@@ -58,6 +59,12 @@ class WorkshopDaysTest {
 
         assertThat(beforeFirstLab).filteredOn(shown -> shown.contains("--route")).singleElement().asString()
             .contains("`./lab --route " + route + "`");
+    }
+
+    @Test
+    @DisplayName("the day for a first service has the morning of the day for developers")
+    void sharedMorning() {
+        assertThat(morningOf("first-service")).isNotEmpty().isEqualTo(morningOf("applications"));
     }
 
     @Test
@@ -88,6 +95,11 @@ class WorkshopDaysTest {
                 assertThat(program.awaitLine("c7", 120).strip()).isEqualTo("c7 = -18");
             }
         }
+    }
+
+    private static List<Workshop.Part> morningOf(String day) {
+        return Workshop.read(ROOT, day, new Problems()).orElseThrow().parts().stream()
+            .takeWhile(part -> !part.title().equals("Lunch")).toList();
     }
 
     private static String[] sectionsOf(String number) throws IOException {

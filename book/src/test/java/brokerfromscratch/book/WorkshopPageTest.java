@@ -43,7 +43,7 @@ class WorkshopPageTest {
 
     @ParameterizedTest
     @CsvSource({"storage, step-1b-02 solution-1-02 break-2", "applications, step-1-10 solution-1-10 break-4",
-        "operations, given-operators step-3-26 solution-3-26",
+        "first-service, bug-1-team test-1-team fix-1-team", "operations, given-operators step-3-26 solution-3-26",
         "scratch, failure-original-33 task-original-33 answer-original-33"})
     @DisplayName("leads from the welcome to the end with the right arrow, in the minutes of its timetable, and each slide fits")
     void rightArrow(String name, String someSlides) {

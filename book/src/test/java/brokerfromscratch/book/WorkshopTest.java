@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -138,9 +139,11 @@ class WorkshopTest {
     @DisplayName("of ours has its timetable in the book, and all core steps of its labs, unless it is planned with fewer")
     void ours() throws IOException {
         // A day has no room for three complete labs, and operators write no Java.
-        var fewerSteps = Map.of("applications 07", "", "applications 10", "step-1 step-2", "applications 12", "step-1",
-            "applications 23", "step-1", "operations 13", "", "operations 26", "step-3", "operations 27", "",
-            "operations 28", "", "operations 29", "");
+        var fewerSteps = new HashMap<>(Map.of("applications 07", "", "applications 10", "step-1 step-2",
+            "applications 12", "step-1", "applications 23", "step-1", "operations 13", "", "operations 26", "step-3",
+            "operations 27", "", "operations 28", "", "operations 29", ""));
+        fewerSteps.putAll(Map.of("first-service 07", "", "first-service 10", "step-1 step-2", "first-service 13", "",
+            "first-service 40", ""));
         var problems = new Problems();
         var page = Files.readString(ROOT.resolve("book/teaching.adoc"));
 
