@@ -109,7 +109,7 @@ public final class Progress {
         return read().labs.values().stream().anyMatch(LabProgress::hasSolvedStep);
     }
 
-    /** The number of the lab that was started last. */
+    /** The number of the lab that was started last, unless the learner has left it for another route. */
     public Optional<String> current() {
         return Optional.ofNullable(read().current);
     }
@@ -241,6 +241,11 @@ public final class Progress {
             var progress = place.labs.computeIfAbsent(lab, this::none);
             progress.started = progress.started == null ? now() : progress.started;
         });
+    }
+
+    /** Leaves the current lab, and keeps its progress. */
+    public void left() {
+        change(place -> place.current = null);
     }
 
     /** Saves a change to a lab that was checked. If there is no current lab, this one becomes it. */

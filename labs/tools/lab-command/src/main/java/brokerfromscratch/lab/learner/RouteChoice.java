@@ -9,6 +9,7 @@ import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.tasks.Mishap;
 import brokerfromscratch.lab.tasks.ProjectCheck;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,8 +25,16 @@ public record RouteChoice(LearnerContext context) {
         if (!names.contains(typed)) {
             throw new WrongUse("there is no route '%s'. The routes: %s".formatted(typed, String.join(", ", names)));
         }
+        var before = context.course().route(context.progress()).map(Route::name);
         context.progress().routeChosen(typed);
+        context.course().route(context.progress()).ifPresent(route -> leaveLabBeside(route, before.equals(Optional.of(typed))));
         CourseOverview.showBriefly(context);
+    }
+
+    /** The next step is in the current lab, so a lab that the route doesn't have would keep the learner from it. */
+    private void leaveLabBeside(Route route, boolean wasOnIt) {
+        context.progress().current().filter(lab -> !route.labs().contains(lab))
+            .filter(lab -> !(wasOnIt && route.laterLabs().contains(lab))).ifPresent(lab -> context.progress().left());
     }
 
     /** Performs {@code lab --pace}. With an empty word, it lists the paces. */

@@ -65,7 +65,8 @@ public final class TaskRoute {
         var record = shared.record();
         var isElsewhere = context.progress().current()
             .map(lab -> lab.matches("3[1-8]") && record.bindsStep() && !lab.equals(String.valueOf(record.step().lab())))
-            .orElseGet(() -> ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty());
+            .orElseGet(() -> !context.course().hasChosenLargeBroker(context.progress())
+                && (ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty()));
         if (isElsewhere) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }

@@ -48,6 +48,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,6 +113,22 @@ class NextStepTest implements SaveJudge.Tools {
         }
 
         assertThat(advised).containsExactlyElementsOf(wholeRoute(name));
+    }
+
+    @Test
+    @DisplayName("follows a reader from the small broker to the applications route, and back")
+    void otherRoute(@TempDir Path root) throws Exception {
+        course = OwnBrokerTest.course(root);
+        addLabs();
+        assertThat(TypedCommand.in(root, "start", "--tasks").exitCode()).isZero();
+
+        assertThat(TypedCommand.in(root, "--route", "applications").exitCode()).isZero();
+        assertThat(course.firstScreen()).contains("lab start 10");
+        assertThat(TypedCommand.in(root, "start").exitCode()).isZero();
+        assertThat(NextStep.of(context()).lab()).contains("10");
+
+        assertThat(TypedCommand.in(root, "start", "--tasks").exitCode()).isZero();
+        assertThat(NextStep.of(context()).lab()).contains("31");
     }
 
     /** Takes a detour, and then types {@code next}. That is slow, so within a lab, only every thirteenth turn does it. */

@@ -7,6 +7,7 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.course.Night;
+import brokerfromscratch.lab.main.TypedCommand;
 import brokerfromscratch.lab.tasks.FinaleAdvice;
 import brokerfromscratch.lab.tasks.NextStep;
 import java.io.IOException;
@@ -127,6 +128,30 @@ class RouteTest {
 
         finish("13", "15", "14");
         assertThat(course.next("14", learner.progress())).contains("17");
+    }
+
+    @Test
+    @DisplayName("that is chosen in the middle of another route's lab leads to its own first lab, and that lab keeps its steps")
+    void chosenMidway() {
+        learner.progress().routeChosen("operations");
+        learner.progress().started("13");
+        new Milestones(learner.progress()).checked(course.lab("13").file(), Map.of(1, true));
+
+        assertThat(TypedCommand.in(root, "--route", "applications").exitCode()).isZero();
+
+        assertThat(learner.firstScreen()).contains("lab start 10").doesNotContain("You are in lab 13");
+        assertThat(learner.progress().lab("13").isGreen(1)).isTrue();
+    }
+
+    @Test
+    @DisplayName("that is chosen again keeps the learner in its lab, even in one that follows its end")
+    void chosenAgain() {
+        learner.progress().routeChosen("scratch");
+        for (var lab : List.of("31", "12")) {
+            learner.progress().started(lab);
+            assertThat(TypedCommand.in(root, "--route", "scratch").exitCode()).isZero();
+            assertThat(learner.progress().current()).contains(lab);
+        }
     }
 
     @Test
