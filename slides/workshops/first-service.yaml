@@ -16,7 +16,7 @@ parts:
   - title: Break a topic, and repair it
     slides: [team one-copy..more-copies, 13 minimum, team all-three..two-of-three, 19 settings]
   - title: Retention and schemas
-    slides: [team retention, 40 failure..id, 40 levels]
+    slides: [team retention, 28 segments, 40 failure..id, 40 levels..changes]
   - break: 10
   - title: Write a failure test
     slides: [team ordinary..fix-2]
@@ -27,9 +27,9 @@ parts:
     slides: [team example..next]
 cuts:
   - late: 15
-    skip: [40 question..id, 40 levels, 19 settings, team review]
+    skip: [28 segments, 40 question..id, 40 levels..changes]
   - late: 30
-    skip: [40 question..id, 40 levels, team bug-3..fix-3]
+    skip: [40 levels..changes, team bug-3..fix-3]
 farewell: Thank you
 lessons:
   - Keep three copies, and require two in sync.

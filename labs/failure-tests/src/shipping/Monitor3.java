@@ -70,6 +70,7 @@ final class Monitor3 {
         consumer.wakeup();
     }
 
+    // tag::poll[]
     private void pollOnce() throws ExecutionException, InterruptedException {
         try {
             var records = consumer.poll(POLL);
@@ -88,6 +89,7 @@ final class Monitor3 {
             commit();
         }
     }
+    // end::poll[]
 
     private void process(TopicPartition partition, List<ConsumerRecord<String, Integer>> records)
             throws ExecutionException, InterruptedException {
