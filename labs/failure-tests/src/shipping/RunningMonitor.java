@@ -25,7 +25,11 @@ final class RunningMonitor implements AutoCloseable {
     /** Starts the monitor. */
     RunningMonitor(Version version, TestCluster cluster) {
         var deadLetters = new DeadLetters(Settings.producer(cluster.bootstrapServers()));
-        controls = create(version, Settings.consumer(cluster.bootstrapServers(), "monitors"), deadLetters);
+        var settings = Settings.consumer(cluster.bootstrapServers(), "monitors");
+        // After a rule's UNKNOWN_MEMBER_ID, the broker still has the old member, and would wait 45 seconds for it.
+        settings.put("session.timeout.ms", 6_000);
+        settings.put("heartbeat.interval.ms", 1_000);
+        controls = create(version, settings, deadLetters);
         thread = new Thread(() -> {
             try (deadLetters) {
                 controls.run().execute();
