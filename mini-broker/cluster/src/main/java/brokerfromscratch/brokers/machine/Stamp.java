@@ -52,8 +52,7 @@ public final class Stamp {
 
     /** Returns the stamp of the book or the decks. Pages include and run code, so every file counts, except the learner's. */
     public static Stamp ofPages(Path root, String name) throws IOException {
-        var labs = children(root.resolve("labs").toFile()).flatMap(lab -> Character.isDigit(lab.getName().charAt(0))
-            ? Stream.concat(children(lab).filter(File::isFile), filesOf(lab, "src/test")) : Stream.of(lab));
+        var labs = children(root.resolve("labs").toFile()).flatMap(Stamp::withoutLearnersCode);
         var others = filesOf(root.toFile(), "pom.xml", "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "LICENSE", ".github",
             "book", "slides", "solutions", "mini-broker");
         return new Stamp(root, name, Stream.concat(labs, others));
@@ -99,6 +98,14 @@ public final class Stamp {
 
     private String nameOf(Path path) {
         return root.relativize(path).toString().replace('\\', '/');
+    }
+
+    /** @param lab a file or folder in {@code labs} */
+    private static Stream<File> withoutLearnersCode(File lab) {
+        if (Character.isDigit(lab.getName().charAt(0))) {
+            return Stream.concat(children(lab).filter(File::isFile), filesOf(lab, "src/test"));
+        }
+        return lab.getName().equals("failure-tests") ? filesOf(lab, "answers") : Stream.of(lab);
     }
 
     private static Stream<File> sourcesIn(File file) {

@@ -42,6 +42,8 @@ class StampTest {
         labs/tools/README.md                                            | true  | false
         .github/workflows/build.yml                                     | true  | false
         book/chapters/02-segments.adoc                                  | true  | false
+        labs/failure-tests/answers/shipping/OurAnswers.java             | true  | false
+        labs/failure-tests/src/shipping/YourTest.java                   | true  | true
         labs/02-segments/src/main/java/Segment.java                     | true  | true
         solutions/02-segments/src/main/java/.DS_Store                   | true  | true
         labs/02-segments/lab-02-segments.iml                            | true  | true
