@@ -123,7 +123,8 @@ final class Monitor2 {
             consumer.commitSync();
             uncommitted = false;
         } catch (CommitFailedException | RebalanceInProgressException | TimeoutException e) {
-            // We try again after the next poll. If a partition has moved by then, its new owner repeats these records.
+            // We try again after the next poll.
+            // If a partition has moved by then, its new owner repeats these records.
         }
     }
 }

@@ -57,7 +57,8 @@ final class Monitor3 {
                 try {
                     pollOnce();
                 } catch (CommitFailedException | RebalanceInProgressException | TimeoutException e) {
-                    // We try again after the next poll. If a partition has moved by then, its new owner repeats these records.
+                    // We try again after the next poll.
+                    // If a partition has moved by then, its new owner repeats these records.
                 }
             }
         } catch (WakeupException e) {
@@ -78,7 +79,8 @@ final class Monitor3 {
             for (var partition : records.partitions()) {
                 process(partition, records.records(partition));
                 // Commit what is done, so that a crash repeats less work.
-                consumer.commitSync(Map.of(partition, new OffsetAndMetadata(consumer.position(partition))));
+                var done = new OffsetAndMetadata(consumer.position(partition));
+                consumer.commitSync(Map.of(partition, done));
             }
         } catch (RecordDeserializationException e) {
             deadLetters.add(e);

@@ -27,7 +27,8 @@ class YourTest {
         topics.send(1, "c4=-16");
 
         try (var monitor = new RunningMonitor(version, cluster)) {
-            monitor.runUntil(() -> topics.committed("monitors", 0) == 3 && topics.committed("monitors", 1) == 1);
+            monitor.runUntil(() -> topics.committed("monitors", 0) == 3
+                && topics.committed("monitors", 1) == 1);
             assertThat(monitor.processed()).contains("c1", "c4");
         }
         assertThat(topics.read(DEAD_LETTERS)).contains("c2=sensor error", "broken=-17");

@@ -117,7 +117,8 @@ final class Monitor {
             consumer.commitSync();
             uncommitted = false;
         } catch (CommitFailedException | RebalanceInProgressException | TimeoutException e) {
-            // We try again after the next poll. If a partition has moved by then, its new owner repeats these records.
+            // We try again after the next poll.
+            // If a partition has moved by then, its new owner repeats these records.
         }
     }
     // end::commit[]
