@@ -33,8 +33,11 @@ class BugsTest {
     }
 
     @Test
-    @DisplayName("monitor 3 commits a reading that it never processed")
+    @DisplayName("monitor 3 commits a reading that it never processed, which the other two tests miss")
     void skipsAReading() throws Exception {
+        answers.bug1(Version.THREE, cluster);
+        answers.bug2(Version.THREE, cluster);
+
         assertThat(failureOf(answers::bug3, Version.THREE)).hasMessageContainingAll("[processed readings]", "could not find");
     }
 
