@@ -6,8 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,14 +34,13 @@ public final class GroupConsumer {
     /** A monitor is not fair, so without a pause between the polls, a command might never get its turn. */
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT_AWAITED = Duration.ofMinutes(1);
-    /** The owner of Kafka's lock on a consumer while that lock is free. */
-    private static final long NO_THREAD = -1;
 
     private final String name;
     private final ConsumerConfig config;
     private final Background background;
     private final KafkaConsumer<String, String> consumer;
-    private final Object turn = new Object();                       // guards the consumer; Ctrl-C cannot leave a monitor locked
+    private final Object turn = new Object();                       // guards the consumer
+    private final Object loan = new Object();                       // delays the next poll; Ctrl-C cannot leave a monitor locked
     private final Map<String, Uuid> topicIds = new ConcurrentHashMap<>();
     private final Runnable stopObserving;
     private volatile State state = State.POLLING;
@@ -55,7 +52,7 @@ public final class GroupConsumer {
         this.name = name;
         this.config = new ConsumerConfig(settings);
         this.background = background;
-        consumer = new KafkaConsumer<>(settings);
+        consumer = new ShieldedConsumer(settings, turn);
         consumer.subscribe(topics, new Rebalances());
         stopObserving = ClusterView.onError(ApiKeys.FETCH, setting("client.id"), error -> {
             if (error == Errors.OFFSET_OUT_OF_RANGE) {
@@ -72,11 +69,17 @@ public final class GroupConsumer {
 
     /** Asks the consumer something: {@code anna.call(c -> c.assignment())}. */
     public <T> T call(Function<KafkaConsumer<String, String>, T> question) {
+        if (Command.isInside() || Thread.holdsLock(turn)) {
+            requireAlive();
+            return inTurn(() -> question.apply(consumer));
+        }
         Command.run(this::requireAlive);                            // also clears what an earlier Ctrl-C has left
-        try {
-            return Command.inThisThread(() -> lendTo(question));    // so Ctrl-C can end an endless loop
-        } catch (RuntimeException e) {
-            throw Slips.shorten(e);
+        synchronized (loan) {
+            try {
+                return question.apply(consumer);                    // in JShell's thread, so Ctrl-C can end an endless loop
+            } catch (RuntimeException e) {
+                throw Slips.shorten(e);
+            }
         }
     }
 
@@ -278,44 +281,15 @@ public final class GroupConsumer {
         }
     }
 
-    private <T> T lendTo(Function<KafkaConsumer<String, String>, T> question) {
-        if (Thread.holdsLock(turn)) {
-            return question.apply(consumer);        // a nested call may come from a callback, where Kafka's lock must stay held
-        }
-        synchronized (turn) {
-            try {
-                return question.apply(consumer);
-            } catch (Error e) {
-                unlockConsumer();
-                throw e;
-            }
-        }
-    }
-
-    /**
-     * Frees Kafka's lock on the consumer if this thread still holds it. JShell's Ctrl-C is an {@code Error} that can arrive while
-     * Kafka takes or releases that lock.
-     */
-    private void unlockConsumer() {
-        try {
-            Object delegate = PrivateFields.read(consumer, "delegate");
-            AtomicLong owner = PrivateFields.read(delegate, "currentThread");
-            if (owner.get() == Thread.currentThread().getId()) {
-                PrivateFields.<AtomicInteger>read(delegate, hasNewProtocol() ? "refCount" : "refcount").set(0);
-                owner.set(NO_THREAD);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this release of Kafka locks a consumer differently", e);
-        }
-    }
-
     // ---- the thread ----
 
     private void pollUntilGone() {
         while (state != State.GONE) {
-            synchronized (turn) {
-                if (isPolling()) {
-                    poll();
+            synchronized (loan) {
+                synchronized (turn) {
+                    if (isPolling()) {
+                        poll();
+                    }
                 }
             }
             LockSupport.parkNanos(PAUSE.toNanos());

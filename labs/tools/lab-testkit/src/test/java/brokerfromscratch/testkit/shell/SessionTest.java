@@ -20,6 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
@@ -47,16 +48,22 @@ class SessionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"produce(\"t\", \"loop\")", "anna.call(c -> c.assignment())", "anna.run(c -> { while (true) {} })",
-        "anna.run(c -> { while (true) c.assignment(); })"})
+    @CsvSource(delimiter = '|', textBlock = """
+        classic  | produce("t", "loop")
+        classic  | anna.call(c -> c.assignment())
+        classic  | anna.run(c -> { while (true) {} })
+        classic  | anna.run(c -> { while (true) { c.commitAsync(); c.poll(Duration.ZERO); } })
+        consumer | anna.run(c -> { while (true) { c.poll(Duration.ofMillis(100)); System.out.println("has polled"); } })
+        """)
     @DisplayName("a member reads on after Ctrl-C in a loop")
-    void interrupted(String command) {
+    void interrupted(String protocol, String command) {
         type("cluster(1, \"group.initial.rebalance.delay.ms=0\", \"offsets.topic.num.partitions=1\")");
-        type("var anna = member(\"anna\", \"g\", \"t\");");
+        type("var anna = member(\"anna\", \"g\", \"t\", \"group.protocol=" + protocol + "\");");
+        var sign = command.contains("has polled") ? "has polled" : "begun";
         for (int i = 0; i < 3; i++) {
             SAID.reset();
             var loop = evaluate("for (System.out.println(\"begun\"); true;) " + command + ";");
-            Patience.await("the loop has begun").until(() -> text().contains("begun"));
+            Patience.await("the loop has begun").until(() -> text().contains(sign));
             shell.stop();
             loop.join();
             type("produce(\"t\", \"after\")");
