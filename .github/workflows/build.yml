@@ -1,7 +1,8 @@
 # Runs the README's two commands on each system, and the long command on Linux. If they pass on Linux, it publishes the
 # book with the manuals and the Javadoc from main, and attaches the jars, the PDFs and the archive for classes to a tag.
 # The jars' version has no -SNAPSHOT: the tag vN gets mini-broker-N.jar, mini-broker-junit-N.jar and the offline archive.
-# No job runs unless the repository variable RUN_WORKFLOW is true, because readers push this file to their own repositories.
+# It is off unless the repository variable RUN_WORKFLOW is true, because readers push this file to their own repositories.
+# A pull request from a fork gets no variables, so its tests run if the repository it goes to has the topic run-workflow.
 # See "Releases" in CONTRIBUTING.md.
 name: build
 
@@ -16,7 +17,7 @@ permissions:
 
 jobs:
   linux:
-    if: vars.RUN_WORKFLOW == 'true'
+    if: vars.RUN_WORKFLOW == 'true' || contains(github.event.pull_request.base.repo.topics, 'run-workflow')
     strategy:
       fail-fast: false
       matrix:
@@ -47,7 +48,7 @@ jobs:
             target/lab/*.log
 
   macos-and-windows:
-    if: vars.RUN_WORKFLOW == 'true'
+    if: vars.RUN_WORKFLOW == 'true' || contains(github.event.pull_request.base.repo.topics, 'run-workflow')
     strategy:
       fail-fast: false
       matrix:
@@ -80,7 +81,7 @@ jobs:
 
   # The manuals' Docker commands, on the real base images. See "What is tested" in mini-broker/deploy/README.md.
   docker:
-    if: vars.RUN_WORKFLOW == 'true'
+    if: vars.RUN_WORKFLOW == 'true' || contains(github.event.pull_request.base.repo.topics, 'run-workflow')
     runs-on: ubuntu-latest
     timeout-minutes: 45
     defaults:
