@@ -108,6 +108,18 @@ class BuildTest {
         assertThat(HelpPages.helpOf(page, "--help", "--all")).contains("For authors:");
     }
 
+    @Test
+    @DisplayName("goes on without a mavenrc file that chooses an old Java, and says so if it then fails")
+    void oldJavaInMavenrc() throws Exception {
+        var refusal = "Unrecognized option: --enable-native-access=ALL-UNNAMED";
+
+        var said = buildWith(folder.toString(),
+            "@(if defined MAVEN_SKIP_RC (echo [ERROR] a slip) else (echo " + refusal + ")) & exit /b 1",
+            "if [ -n \"$MAVEN_SKIP_RC\" ]; then echo '[ERROR] a slip'; else echo '" + refusal + "'; fi; exit 1");
+
+        assertThat(said).contains("[ERROR] a slip", "without your mavenrc").doesNotContain("Install Maven");
+    }
+
     private Path file(String name, int day) throws IOException {
         Files.createDirectories(folder.resolve(name).getParent());
         return Files.setLastModifiedTime(Files.writeString(folder.resolve(name), "x"), FileTime.from(day, TimeUnit.DAYS));
@@ -119,9 +131,13 @@ class BuildTest {
 
     private String build(String root, String output) throws Exception {
         var answer = Files.writeString(folder.resolve("answer.txt"), output);
+        return buildWith(root, "@type \"%s\" & exit /b 1".formatted(answer), "cat '%s'; exit 1".formatted(answer));
+    }
+
+    private String buildWith(String root, String batchFile, String shellScript) throws Exception {
         var isWindows = File.separatorChar == '\\';
         var maven = Files.writeString(folder.resolve(isWindows ? "mvn.cmd" : "mvn"),
-            (isWindows ? "@type \"%s\" & exit /b 1%n" : "#!/bin/sh%ncat '%s'; exit 1%n").formatted(answer));
+            (isWindows ? batchFile : "#!/bin/sh\n" + shellScript) + System.lineSeparator());
         assertThat(maven.toFile().setExecutable(true)).isTrue();
         var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Dlab.root=" + root,
             "-cp", System.getProperty("java.class.path"), Build.class.getName(), "list").redirectErrorStream(true);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -50,18 +51,35 @@ public record Maven(Path root, String job) {
      */
     public void run(String purpose, Consumer<String> listener, String... arguments) throws IOException {
         Files.createDirectories(log().getParent());
+        var exitCode = attempt(Map.of(), listener, arguments);
+        var remark = "";
+        if (exitCode != 0 && hasWrongJava(Files.readString(log()))) {
+            exitCode = attempt(Map.of("MAVEN_SKIP_RC", "true"), listener, arguments);
+            remark = "Maven ran without your mavenrc file and its options, because it can't start with the Java there.\n";
+        }
+        if (STOPPED.contains(exitCode)) {
+            throw new BrokerFailure("Maven was stopped before it could " + purpose + ".");
+        } else if (exitCode != 0) {
+            throw new BrokerFailure("Maven could not %s:%n%s%n%sThe complete output: %s"
+                .formatted(purpose, explanationOf(Files.readString(log())), remark, log()));
+        }
+    }
+
+    private int attempt(Map<String, String> variables, Consumer<String> listener, String... arguments) throws IOException {
         try (var copy = new PrintWriter(Files.newBufferedWriter(log()), true)) {
-            var maven = start(arguments);
+            var maven = start(variables, arguments);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> Processes.kill(maven), "end Maven"));
             maven.inputReader().lines().map(line -> COLOUR.matcher(line).replaceAll("")).forEach(listener.andThen(copy::println));
-            var exitCode = maven.onExit().join().exitValue();
-            if (STOPPED.contains(exitCode)) {
-                throw new BrokerFailure("Maven was stopped before it could " + purpose + ".");
-            } else if (exitCode != 0) {
-                throw new BrokerFailure("Maven could not %s:%n%s%nThe complete output: %s"
-                    .formatted(purpose, explanationOf(Files.readString(log())), log()));
-            }
+            return maven.onExit().join().exitValue();
         }
+    }
+
+    /**
+     * We give Maven our own Java, but a mavenrc file can set JAVA_HOME again. A Java before 17 then rejects the option in
+     * {@code .mvn/jvm.config}, and Maven's script rejects one that was removed.
+     */
+    private static boolean hasWrongJava(String output) {
+        return hasAny(output, "Unrecognized option: --enable-native-access", "JAVA_HOME environment variable is not defined");
     }
 
     /**
@@ -84,8 +102,9 @@ public record Maven(Path root, String job) {
         return command;
     }
 
-    private Process start(String... arguments) {
+    private Process start(Map<String, String> variables, String... arguments) {
         var builder = new ProcessBuilder(command(arguments)).directory(root.toFile()).redirectErrorStream(true);
+        builder.environment().putAll(variables);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         if (WINDOWS && System.console() != null) {          // there, Ctrl-C reaches only processes that share the terminal
             builder.redirectInput(ProcessBuilder.Redirect.INHERIT);
