@@ -98,6 +98,11 @@ public final class Course {
         return isNewcomer(progress) || route(progress).filter(Route::isFromScratch).isPresent() && canBeginTasks();
     }
 
+    /** Returns true if the learner has chosen a route without the small broker. */
+    public boolean hasLeftSmallBroker(Progress progress) {
+        return progress.route().isPresent() && route(progress).filter(route -> !route.isFromScratch()).isPresent();
+    }
+
     private boolean canBeginTasks() {
         return ownBrokerLabs.stream().anyMatch(CourseLab::exists) && ownBroker.isUnbegun()
             && Objects.requireNonNullElse(ownBroker.record().pace(), Pace.TASKS) == Pace.TASKS;

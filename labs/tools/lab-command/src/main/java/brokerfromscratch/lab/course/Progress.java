@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -109,7 +110,7 @@ public final class Progress {
         return read().labs.values().stream().anyMatch(LabProgress::hasSolvedStep);
     }
 
-    /** The number of the lab that was started last. */
+    /** The number of the lab that was started last, unless the learner has switched to another route since. */
     public Optional<String> current() {
         return Optional.ofNullable(read().current);
     }
@@ -121,6 +122,18 @@ public final class Progress {
 
     public void routeChosen(String name) {
         change(place -> place.route = name);
+    }
+
+    /** Chooses a route. If the current lab isn't part of it, the learner continues in the route's lab that they began last. */
+    public void switchTo(Route route) {
+        routeChosen(route.name());
+        var isOnRoute = current().filter(lab -> route.labs().contains(lab)
+            || route.isFinished(this) && route.laterLabs().contains(lab)).isPresent();
+        if (!isOnRoute) {
+            var begun = route.open(this).stream().filter(lab -> lab(lab).isOpened())
+                .max(Comparator.comparing((String lab) -> lab(lab).started).thenComparing(route.labs()::indexOf));
+            change(place -> place.current = begun.orElse(null));
+        }
     }
 
     public void paceChosen(Pace pace) {

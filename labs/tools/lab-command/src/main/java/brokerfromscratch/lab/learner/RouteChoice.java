@@ -24,7 +24,8 @@ public record RouteChoice(LearnerContext context) {
         if (!names.contains(typed)) {
             throw new WrongUse("there is no route '%s'. The routes: %s".formatted(typed, String.join(", ", names)));
         }
-        context.progress().routeChosen(typed);
+        context.course().routes().stream().filter(route -> route.name().equals(typed)).findFirst()
+            .ifPresentOrElse(context.progress()::switchTo, () -> context.progress().routeChosen(typed));
         CourseOverview.showBriefly(context);
     }
 
@@ -40,8 +41,7 @@ public record RouteChoice(LearnerContext context) {
 
     /** The paces belong to the route from scratch, so this chooses that route, too. */
     void choose(Pace pace) throws IOException {
-        context.course().routes().stream().filter(Route::isFromScratch)
-            .forEach(route -> context.progress().routeChosen(route.name()));
+        context.course().routes().stream().filter(Route::isFromScratch).forEach(context.progress()::switchTo);
         var project = context.course().ownBroker();
         var mustNameStep = pace == Pace.TASKS && ProjectCheck.isRecordLost(context);
         if (project.isUnbegun() || mustNameStep) {

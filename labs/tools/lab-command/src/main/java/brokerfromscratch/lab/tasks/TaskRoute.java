@@ -63,9 +63,10 @@ public final class TaskRoute {
     public static void followProject(LearnerContext context) {
         var shared = context.course().ownBroker();
         var record = shared.record();
+        var hasProject = ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty();
         var isElsewhere = context.progress().current()
             .map(lab -> lab.matches("3[1-8]") && record.bindsStep() && !lab.equals(String.valueOf(record.step().lab())))
-            .orElseGet(() -> ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty());
+            .orElseGet(() -> hasProject && !context.course().hasLeftSmallBroker(context.progress()));
         if (isElsewhere) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }

@@ -11,6 +11,7 @@ import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.main.TypedCommand;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.ChangedPieces;
@@ -235,6 +236,19 @@ class OwnBrokerTest {
 
         assertThat(course.say(new ResetCommand(), "31")).contains("labs 31 and 32 are open again");
         assertThat(course.progress().lab("32").hasResults()).isFalse();
+    }
+
+    @Test
+    @DisplayName("waits while the learner is on another route, and goes on where it was when they return")
+    void otherRoute() throws Exception {
+        var course = course(root);
+        course.addLab("10", "clients");
+        course.say(new StartCommand(), "storeBatch");
+
+        assertThat(TypedCommand.in(root, "--route", "applications").output()).contains("lab start 10").doesNotContain("lab 32");
+        assertThat(course.say(new StartCommand())).contains("10-clients");
+        assertThat(TypedCommand.in(root, "--route", "scratch").output()).contains("You are in lab 32", "storeBatch");
+        assertThat(TypedCommand.in(root, "--route", "applications").output()).contains("You are in lab 10");
     }
 
     @Test
