@@ -24,6 +24,8 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Matches a folded block, unless it has requirements for the reader's own design. The group is its title. */
     private static final Pattern FOLDED = Pattern.compile("(?m)^\\[%collapsible(?!\\.design).*\\R(\\..*)\\R====$(?s:.*?)^====$");
 
+    private static final Pattern FOR_OWN_DESIGN = Pattern.compile("(?ms)^\\[%collapsible\\.design]\\R\\V+\\R====$.*?^====$");
+
     /** Matches a step, or one of its parts. The group is its number. */
     private static final Pattern STEP = Pattern.compile("(?s)// tag::step-(\\d+)\\[].*?// end::step-\\1\\[]");
     private static final Pattern MUST = Pattern.compile("\\[\\[(must-[\\w-]+)]]");
@@ -40,6 +42,11 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** It has no lines if this copy of the course has no book. */
     public static Chapter of(CourseLab lab) {
         return of(lab, UnaryOperator.identity());
+    }
+
+    /** Leaves out what only a reader with their own design needs. */
+    public static Chapter forTasks(CourseLab lab) {
+        return of(lab, text -> FOR_OWN_DESIGN.matcher(text).replaceAll(""));
     }
 
     /** Keeps the questions, but replaces each folded answer with a line that says where to read it. */

@@ -95,7 +95,7 @@ record TaskView(LearnerContext context, Path home) implements WatchView {
         var stop = status.inHeading().map(task -> Stop.of(task.piece())).orElse(status.found().assignment().stop());
         var toRead = status.showsBanner() ? 0 : firstUnread(stop);
         var lab = context.course().ownBrokerLab(stop.lab());
-        return WatchPages.chapter(lab, Chapter.of(lab), atStep ? stop.step() : toRead, "", atStep);
+        return WatchPages.chapter(lab, Chapter.forTasks(lab), atStep ? stop.step() : toRead, "", atStep);
     }
 
     /** As in the advice of {@code lab start}, the reading includes the steps without a task that were passed over. */

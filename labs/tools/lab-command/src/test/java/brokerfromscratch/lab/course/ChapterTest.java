@@ -61,6 +61,18 @@ class ChapterTest {
     }
 
     @Test
+    @DisplayName("has a step's tour and task, but nothing about a design of your own, for a reader who goes task by task")
+    void tasks() {
+        var chapter = Chapter.forTasks(COURSE.lab("32"));
+
+        assertThat(String.join(" ", chapter.section(chapter.sectionOf(1, ""))))
+            .contains("THE CODE AROUND", "Which offsets do these records get?")
+            .doesNotContain("For your own design", "You'll need these calls");
+        assertThat(COURSE.ownBrokerLabs()).flatMap(lab -> Chapter.forTasks(lab).lines())
+            .noneMatch(line -> line.startsWith("For your own design"));
+    }
+
+    @Test
     @DisplayName("asks a folded question without its answer when a lab starts, and has the answer when it is read in full")
     void folded() {
         var lab = COURSE.lab("00");
