@@ -90,6 +90,15 @@ public final class Terminal {
         }
     }
 
+    /** Returns false if the input is a pipe or a file. Java's console is also missing if only the output is redirected. */
+    public static boolean hasKeyboard() throws InterruptedException {
+        try {
+            return isTerminal() || new ProcessBuilder("test", "-t", "0").inheritIO().start().waitFor() == 0;
+        } catch (IOException onWindows) {
+            return false;
+        }
+    }
+
     /** True if the terminal can show a block; otherwise bars are drawn with {@code #}. */
     public boolean showsBlocks() {
         return blocks;

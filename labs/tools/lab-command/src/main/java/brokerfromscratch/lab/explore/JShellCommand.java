@@ -13,6 +13,7 @@ import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
     "With a lab number, it uses your code as soon as it compiles, even while a step is red.",
     "With a lab from 31 to 38, it starts an empty small broker built from your code, and the commands connect to it. "
         + "It also has your Kafka Streams programs from labs 12 and 23, and says whose code runs.",
-    "Use --script to run a file. A pipe works, too, but JShell then drops an unfinished last line without an error."})
+    "To run a file, use --script or a pipe."})
 public final class JShellCommand implements Callable<Integer> {
     private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
     private static final String OWN_COMMANDS = "commands.jsh";
@@ -134,7 +135,12 @@ public final class JShellCommand implements Callable<Integer> {
         options.add("-R-Dlab.root=" + repository.root());
         if (script != null) {
             requireScript();
-            return new Script(script).play(System.out, options) ? 0 : 1;
+            try (var source = new BufferedInputStream(Files.newInputStream(script))) {
+                return new Script(script.toString(), source).play(System.out, options);
+            }
+        }
+        if (!Terminal.hasKeyboard()) {
+            return new Script("the input", System.in).play(System.out, options);
         }
         var command = new ArrayList<>(List.of(Jdk.jshell()));
         command.addAll(options);

@@ -1,17 +1,11 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.lab.EditorText;
-import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.pieces.Token;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,56 +15,42 @@ import java.util.regex.Pattern;
 import jdk.jshell.tool.JavaShellToolBuilder;
 
 /**
- * Runs a file in JShell as if somebody typed it, and finds out whether a line has failed. JShell's exit code does not tell that.
+ * Runs a file or a pipe in JShell as if somebody typed it, and finds out whether a line has failed. JShell's exit code does not
+ * tell that.
+ *
+ * @param name what messages call the source
  */
-record Script(Path file) {
-    /** The script, its tokens and all its output are kept in memory. */
-    private static final int MAX_MEGABYTES = 1;
+record Script(String name, InputStream source) {
     /** JShell's own messages begin with a bar. */
     private static final Pattern FAILED = Pattern.compile("(?m)^\\| {2}(Error:|Exception |Unresolved|State engine terminated"
         + "|attempted to |Invalid command|Command: .* is ambiguous|File '|Incomplete input)");
     /** The prompt for a snippet's next line. The second one belongs to the feedback mode "silent". */
     private static final Pattern CONTINUATION = Pattern.compile("^( *\\.\\.\\.>|>>)");
-    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\n]]");
 
-    /** Prints each line and JShell's response. Returns true if all lines have run, up to any {@code /exit}, and none failed. */
-    boolean play(PrintStream terminal, List<String> options) throws Exception {
-        var keys = keys();
+    /**
+     * Prints each line and JShell's response. Returns 1 if a line has failed or is incomplete, and otherwise the code of any
+     * {@code /exit}.
+     */
+    int play(PrintStream terminal, List<String> options) throws Exception {
+        var keys = new ScriptKeys(name, source);
         var messages = new ByteArrayOutputStream();
         var echo = new ByteArrayOutputStream();
         var toMessages = copying(terminal, messages);
-        JavaShellToolBuilder.builder()
+        var exitCode = JavaShellToolBuilder.builder()
             .locale(Locale.ROOT)                                    // FAILED knows only the English messages
             .persistence(new HashMap<>())                           // leaves the user's own history and settings alone
-            .in(new ByteArrayInputStream(keys.getBytes(StandardCharsets.UTF_8)), InputStream.nullInputStream())
+            .in(keys, InputStream.nullInputStream())
             .out(toMessages, copying(terminal, echo), terminal)     // the last one gets the output of the snippets
             .err(toMessages)
             .start(options.toArray(String[]::new));
+        keys.requireNoFailure();
         var unfinished = unfinishedLines(echo.toString(StandardCharsets.UTF_8));
         if (unfinished > 0) {
             terminal.printf("%n%s:%s: the code from here on is incomplete, so not all of it has run.%n"
-                + "Is a bracket, a comment or a text block still open?%n", file, keys.lines().count() - unfinished + 1);
-            return false;
+                + "Is a bracket, a comment or a text block still open?%n", name, keys.lines() - unfinished + 1);
+            return 1;
         }
-        return !FAILED.matcher(messages.toString(StandardCharsets.UTF_8)).find();
-    }
-
-    /**
-     * Returns the keys that type this file, with Enter after each line. JShell takes a control character for an editing key: a
-     * tab completes a name, for example. So these become escapes inside a literal, and blanks elsewhere.
-     */
-    String keys() throws IOException {
-        if (Files.size(file) > MAX_MEGABYTES << 20) {
-            throw new LabException("%s is too large: a script can be at most %d MB. Let it read its data from another file"
-                .formatted(file, MAX_MEGABYTES));
-        }
-        var text = EditorText.decoded(Files.readAllBytes(file));
-        var literals = Token.allIn(text).stream().filter(token -> token.text().matches("(?s)[\"'].+")).toList();
-        var keys = CONTROL_CHARACTER.matcher(text).replaceAll(found -> {
-            var isInLiteral = literals.stream().anyMatch(each -> each.start() < found.start() && found.start() < each.end());
-            return isInLiteral ? "\\\\u%04x".formatted((int) found.group().charAt(0)) : "    ";
-        });
-        return keys.isEmpty() || keys.endsWith("\n") ? keys : keys + "\n";
+        return FAILED.matcher(messages.toString(StandardCharsets.UTF_8)).find() ? 1 : exitCode;
     }
 
     /** JShell drops a snippet that is incomplete at the end of its input. It has asked for more after each of those lines. */

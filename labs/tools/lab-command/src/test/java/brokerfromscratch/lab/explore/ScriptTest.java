@@ -4,26 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.prefs.Preferences;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A script for JShell")
 class ScriptTest {
-    @TempDir
-    private Path folder;
-
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
     @Test
@@ -71,14 +68,26 @@ class ScriptTest {
     @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
     @DisplayName("is typed alike in any encoding, with tabs, with Windows' line ends, and without the last one")
     void saved(String encoding) throws Exception {
-        var file = Files.writeString(folder.resolve("script.jsh"), "var a =\r\n\t\"caf\u00e9\t\"", Charset.forName(encoding));
+        var file = new ByteArrayInputStream("var a =\r\n\t\"caf\u00e9\t\"".getBytes(encoding));
 
-        assertThat(new Script(file).keys()).isEqualTo("var a =\n    \"caf\u00e9\\u0009\"\n");
+        assertThat(new ScriptKeys("script.jsh", file)).hasBinaryContent(
+            "var a =\n    \"caf\u00e9\\u0009\"\n".getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    @Timeout(30)
+    @DisplayName("is typed line by line while its pipe is still open")
+    void openPipe() throws Exception {
+        try (var pipe = new PipedOutputStream(); var keys = new ScriptKeys("the input", new PipedInputStream(pipe))) {
+            pipe.write("1 + 1\n".getBytes(StandardCharsets.UTF_8));
+
+            assertThat(keys.read(new byte[100])).isEqualTo(6);
+        }
     }
 
     private boolean play(String lines) throws Exception {
-        var file = Files.writeString(folder.resolve("script.jsh"), lines);
-        return new Script(file).play(new PrintStream(said, true, StandardCharsets.UTF_8), List.of("--no-startup"));
+        var script = new Script("script.jsh", new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)));
+        return script.play(new PrintStream(said, true, StandardCharsets.UTF_8), List.of("--no-startup")) == 0;
     }
 
     private String text() {
