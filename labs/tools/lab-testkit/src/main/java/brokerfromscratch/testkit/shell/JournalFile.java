@@ -7,10 +7,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -38,14 +41,37 @@ record JournalFile(List<Entry> entries, int tornBytes) {
             if (!request.hasRemaining()) {
                 return Optional.of("(empty)");
             }
+            return parsed().map(body -> body.apiKey().name + contents(body));
+        }
+
+        private Optional<AbstractRequest> parsed() {
             try {
                 var bytes = request.duplicate();
                 var header = RequestHeader.parse(bytes);
                 var body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(bytes));
-                return Optional.of(header.apiKey().name + contents(body.request));
+                return Optional.of(body.request);
             } catch (RuntimeException noRequest) {
                 return Optional.empty();
             }
+        }
+
+        private List<BatchId> idempotentBatches() {
+            try {
+                return parsed().filter(ProduceRequest.class::isInstance).map(body -> BatchId.allIn((ProduceRequest) body))
+                    .orElse(List.of());
+            } catch (RuntimeException damaged) {
+                return List.of();
+            }
+        }
+    }
+
+    /** What a producer's retry has in common with its first attempt. */
+    private record BatchId(String topic, int partition, long producerId, short epoch, int baseSequence, int lastSequence) {
+        static List<BatchId> allIn(ProduceRequest produce) {
+            return produce.data().topicData().stream().flatMap(topic -> topic.partitionData().stream()
+                .flatMap(partition -> RequestWords.batches(partition.records()).stream().filter(RecordBatch::hasProducerId)
+                    .map(batch -> new BatchId(topic.name(), partition.index(), batch.producerId(), batch.producerEpoch(),
+                        batch.baseSequence(), batch.lastSequence())))).toList();
         }
     }
 
@@ -78,6 +104,21 @@ record JournalFile(List<Entry> entries, int tornBytes) {
         var crc = new CRC32C();
         crc.update(bytes.slice(LENGTH_AT, HEADER_BYTES - LENGTH_AT + length));
         return bytes.getInt(0) == (int) crc.getValue();
+    }
+
+    /** Returns each entry that repeats a producer's batch, with the index at which that batch first appears. */
+    Map<Entry, Integer> retries() {
+        var firstIndexes = new HashMap<BatchId, Integer>();
+        var retries = new HashMap<Entry, Integer>();
+        for (var entry : entries) {
+            for (var batch : entry.idempotentBatches()) {
+                var first = firstIndexes.putIfAbsent(batch, entry.index());
+                if (first != null) {
+                    retries.putIfAbsent(entry, first);
+                }
+            }
+        }
+        return retries;
     }
 
     /** Returns true if the file has bytes, but no request in this format. Empty entries prove nothing about the others. */

@@ -4,6 +4,7 @@ import brokerfromscratch.testkit.shell.JournalFile.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,10 +95,16 @@ record Journals(Optional<Quorum.View> leader, Map<Integer, JournalFile> byNode) 
             Comparator.comparingInt(Entry::index).thenComparingInt(Entry::term).thenComparing(Entry::request));
         byNode.forEach((id, file) ->
             file.entries().forEach(entry -> holders.computeIfAbsent(entry, first -> new ArrayList<>()).add(id)));
+        var retries = new HashMap<Entry, Integer>();
+        byNode.values().forEach(file -> retries.putAll(file.retries()));
         var format = hasSeveralNodes() ? "%-5s  %-4s  %-7s  %-9s  %s" : "%1$-5s  %2$-4s  %5$s";
         Screen.say(holders.isEmpty() ? "there are no entries yet" : format, "index", "term", "nodes", "committed", "request");
         holders.forEach((entry, ids) -> Screen.say(format, entry.index(), entry.term(), Screen.list(ids), committed(entry, ids),
-            Screen.shortened(entry.inWords().orElse(entry.request().remaining() + " bytes that are no request"))));
+            Screen.shortened(entry.inWords().orElse(entry.request().remaining() + " bytes that are no request"))
+                + (retries.containsKey(entry) ? "  (retry of index " + retries.get(entry) + ")" : "")));
+        if (!retries.isEmpty()) {
+            Screen.say("a retry stays in the journal, but the broker must ignore a batch that it has already stored");
+        }
         byNode.forEach((id, file) -> {
             if (file.tornBytes() > 0) {
                 Screen.say("node %d also has %s after its last complete entry", id, Screen.count(file.tornBytes(), "byte"));

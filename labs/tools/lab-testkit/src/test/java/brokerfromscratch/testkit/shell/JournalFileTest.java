@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,17 @@ class JournalFileTest {
         assertThat(journal.entries()).isEqualTo(complete.subList(0, complete.size() - 1));
         assertThat(journal.tornBytes()).isEqualTo(12 + complete.get(complete.size() - 1).request().remaining() - 1);
         assertThat(journal.isForeign()).isFalse();
+    }
+
+    @Test
+    @DisplayName("knows which entry repeats a producer's batch, and that no other repeated request is a retry")
+    void retries() {
+        var once = JournalFile.in(RELEASED).orElseThrow().entries();
+        var twice = IntStream.range(0, 2 * once.size())
+            .mapToObj(index -> new JournalFile.Entry(index, 1, once.get(index % once.size()).request())).toList();
+
+        assertThat(new JournalFile(once, 0).retries()).isEmpty();
+        assertThat(new JournalFile(twice, 0).retries()).isEqualTo(Map.of(twice.get(once.size() + 2), 2));
     }
 
     @Test
