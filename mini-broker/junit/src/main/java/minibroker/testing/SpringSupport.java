@@ -2,9 +2,9 @@ package minibroker.testing;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
@@ -53,10 +53,18 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
         return ClassCluster.ownerOf(testClass).map(ClassCluster.Key::of).map(AddressOf::new).orElse(null);
     }
 
-    /** Spring would keep the context until the JVM ends, and its consumers would go on calling a port that is free for others. */
+    @Override
+    public void beforeTestClass(TestContext test) {
+        applicationsOf(test).ifPresent(applications -> applications.classBegins(test));
+    }
+
     @Override
     public void afterTestClass(TestContext test) {
-        ClassCluster.ownerOf(test.getTestClass()).map(ClassCluster.Key::of).ifPresent(key ->
-            ClassCluster.of(key).beforeClose(() -> test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE)));
+        applicationsOf(test).ifPresent(applications -> applications.classEnds(test));
+    }
+
+    private static Optional<SpringApplications> applicationsOf(TestContext test) {
+        return ClassCluster.ownerOf(test.getTestClass()).map(ClassCluster.Key::of).map(ClassCluster::of)
+            .map(SpringApplications::on);
     }
 }
