@@ -61,6 +61,10 @@ final class BrokerRunner {
         return ready;
     }
 
+    boolean hasEnded() {
+        return ended.isDone();
+    }
+
     /**
      * Runs the broker until {@link #stop} or {@link #kill}. An exception that no code may catch also ends it, and is
      * rethrown.

@@ -66,6 +66,11 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
+    /** Returns true once the broker was killed or closed, or an exception has stopped it. */
+    public boolean hasEnded() {
+        return node.hasEnded();
+    }
+
     /** Returns the port of the first listener, or 0 if the broker has not become ready. */
     public int port() {
         return node.ready().thenApply(broker -> broker.address().getPort()).exceptionally(failure -> 0).getNow(0);

@@ -29,6 +29,11 @@ public interface Node {
 
     boolean isRunning();
 
+    /** Returns true if the node runs in this JVM, and an exception has ended its latest start. */
+    default boolean hasFailed() {
+        return false;
+    }
+
     /** Returns the port of 127.0.0.1 at which it listens for clients, or last did. It can be 0 until the node is ready. */
     int port();
 

@@ -58,6 +58,12 @@ public final class ThreadNode implements Node {
     }
 
     @Override
+    public boolean hasFailed() {
+        var started = broker;
+        return started != null && started.hasEnded();
+    }
+
+    @Override
     public int port() {
         var running = broker;
         return running == null ? lastPort : running.port();

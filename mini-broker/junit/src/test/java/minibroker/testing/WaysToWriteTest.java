@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -50,6 +51,20 @@ class WaysToWriteTest {
     @DisplayName("that run in parallel on one cluster each end their own rules")
     void parallel() {
         assertThat(failuresOf(true, Quick.class, Slow.class)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("that share a cluster, but not a context of Spring, never run beside each other's application")
+    void severalContexts() {
+        assertThat(failuresOf(false, Plain.class, WithOtherProperty.class)).isEmpty();
+
+        assertThat(Plain.CONTEXTS).hasSize(2).doesNotHaveDuplicates().noneMatch(context -> context.isActive());
+    }
+
+    @Test
+    @DisplayName("are repaired after a test that leaves its thread interrupted")
+    void interrupted() {
+        assertThat(failuresOf(false, Interrupts.class, InterruptsToo.class)).isEmpty();
     }
 
     @Test
@@ -139,11 +154,38 @@ class WaysToWriteTest {
         }
     }
 
+    @WithCluster(shared = true)
+    @SpringJUnitConfig(Base.Beans.class)
+    static class Plain {
+        static final List<ConfigurableApplicationContext> CONTEXTS = new CopyOnWriteArrayList<>();
+
+        @Test
+        void isAlone(ConfigurableApplicationContext context) {
+            assertThat(CONTEXTS).noneMatch(earlier -> earlier.isActive());
+            CONTEXTS.add(context);
+        }
+    }
+
+    @TestPropertySource(properties = "other=true")
+    static class WithOtherProperty extends Plain {}
+
+    @WithCluster(shared = true, topics = "orders")
+    static class Interrupts {
+        @Test
+        void killsAndInterrupts(TestCluster cluster) {
+            cluster.kill(cluster.leader("orders", 0));
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    static class InterruptsToo extends Interrupts {}
+
     @WithCluster(shared = true, topics = {"quick", "slow"})
     static class Quick {
         static final CountDownLatch IS_DONE = new CountDownLatch(1);
 
         @Test
+        @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
         void endsFirst(TestCluster cluster) throws InterruptedException {
             cluster.next(1000, "Metadata").forTopic("quick").failWith("TOPIC_AUTHORIZATION_FAILED");
             Slow.HAS_RULE.await();

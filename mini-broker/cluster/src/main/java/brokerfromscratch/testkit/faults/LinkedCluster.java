@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -56,8 +55,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private final Set<Integer> down = ConcurrentHashMap.newKeySet();
     private final Thread atExit = new Thread(this::end, "close a cluster");
     private final Set<Thread> breakers = new HashSet<>();           // have made faults other than rules; guarded by this
-    private final ThreadLocal<LogEnds> beginningOfTest = new ThreadLocal<>();
-    private volatile LogEnds lastBeginning = LogEnds.NONE;          // for threads that have begun no test
+    private final RunningTests tests = new RunningTests();
     private volatile boolean isClosed;
 
     private LinkedCluster(ClusterPlan plan, int port, boolean isInThisJvm, Access access) {
@@ -240,20 +238,34 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public List<StoredRecord> awaitNewRecords(String topic, int count, Duration timeout) {
-        var since = Objects.requireNonNullElse(beginningOfTest.get(), lastBeginning);
-        return new Waits(direct(), timeout).records(topic, count, since);
+        return new Waits(direct(), timeout).records(topic, count, tests.beginning());
     }
 
     @Override
     public void beginTest() {
+        despiteInterrupt(() -> tests.begin(awaitLogEnds()));
+    }
+
+    private LogEnds awaitLogEnds() {
         var ends = LogEnds.of(direct());
         var deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!ends.isComplete() && isRepaired() && deadline - System.nanoTime() > 0) {
             LockSupport.parkNanos(ELECTION_POLL.toNanos());
             ends = LogEnds.of(direct());
         }
-        beginningOfTest.set(ends);
-        lastBeginning = ends;
+        return ends;
+    }
+
+    /** A test may leave its thread interrupted, as Kafka's InterruptException does. That must not end our own waits. */
+    private static void despiteInterrupt(Runnable work) {
+        var wasInterrupted = Thread.interrupted();
+        try {
+            work.run();
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private synchronized boolean isRepaired() {
@@ -306,6 +318,17 @@ public final class LinkedCluster implements Cluster, TestCluster {
     public synchronized void stop(int brokerId) {
         brokers.stop(existing(brokerId));
         ended(brokerId);
+    }
+
+    /** Counts a broker as down if an exception has stopped it. Returns false if it runs, for example after a restart. */
+    public synchronized boolean noticeFailure(int brokerId) {
+        if (isClosed || !brokerIds().contains(brokerId)) {
+            return false;
+        }
+        if (brokers.node(brokerId).hasFailed()) {
+            kill(brokerId);
+        }
+        return down.contains(brokerId);
     }
 
     private void ended(int brokerId) {
@@ -369,7 +392,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     public synchronized void repair() {
         rules.forEach(Rule::cancel);
         if (!breakers.isEmpty()) {
-            repairBrokers();
+            despiteInterrupt(this::repairBrokers);
         }
     }
 
@@ -386,14 +409,15 @@ public final class LinkedCluster implements Cluster, TestCluster {
             .map(rule -> "a rule has never matched: " + rule.explanation()).toList();
         unused.forEach(LOG::warn);
         own.forEach(Rule::cancel);
+        tests.end();
         if (isAlone ? !breakers.isEmpty() : breakers.remove(Thread.currentThread()) && breakers.isEmpty()) {
-            repairBrokers();
+            despiteInterrupt(this::repairBrokers);
         }
         return unused;
     }
 
     private void needsRepair() {
-        breakers.add(Thread.currentThread());
+        breakers.add(tests.thread());
     }
 
     private void repairBrokers() {
@@ -421,6 +445,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     Fault add(Rule rule) {
         rules.removeIf(Rule::isOver);
+        rule.setAuthor(tests.thread());
         rules.add(rule);
         return rule;
     }
@@ -450,7 +475,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public void close() {
-        end();
+        despiteInterrupt(this::end);
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {

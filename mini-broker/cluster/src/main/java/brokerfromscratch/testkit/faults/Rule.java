@@ -41,7 +41,7 @@ final class Rule implements Fault {
 
     private final Selection requests;
     private final Effect effect;
-    private final Thread author = Thread.currentThread();
+    private volatile Thread author;                             // null until a cluster has this rule
     private final Map<String, Set<String>> seen = new TreeMap<>();          // by client; guarded by this, like the next ones
     private int taken;
     private int hits;
@@ -62,6 +62,10 @@ final class Rule implements Fault {
 
     Thread author() {
         return author;
+    }
+
+    void setAuthor(Thread thread) {
+        author = thread;
     }
 
     /** Remembers a request for {@link #explanation}; one of the wanted kind with all that could keep it from matching. */

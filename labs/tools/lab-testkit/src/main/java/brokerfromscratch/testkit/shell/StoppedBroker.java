@@ -33,10 +33,17 @@ final class StoppedBroker {
             .map(each -> "%s%n%s".formatted(each, framesOf(each))).collect(Collectors.joining("Caused by: "));
         var id = Integer.parseInt(broker.group(1));
         Screen.say("%sThat has stopped broker %d. To run corrected code, type /exit and open the shell again.", report, id);
-        if (ShellCommands.hasCluster() && ShellCommands.cluster() instanceof LinkedCluster linked) {
-            linked.kill(id);                                // so that the commands know that it's down
+        if (isStillDown(id)) {
+            failure = "broker " + id + " has stopped";
         }
-        failure = "broker " + id + " has stopped";
+    }
+
+    /** A broker's thread reports its exception last of all, so a restart may already have replaced it. */
+    private static boolean isStillDown(int id) {
+        if (ShellCommands.hasCluster() && ShellCommands.cluster() instanceof LinkedCluster linked) {
+            return linked.noticeFailure(id);
+        }
+        return true;
     }
 
     /** The learner may wrap an exception, too, and then needs to see their own message. */

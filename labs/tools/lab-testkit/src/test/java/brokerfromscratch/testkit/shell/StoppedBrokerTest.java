@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import brokerfromscratch.brokers.BrokerCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import minibroker.runtime.EventLoop;
 import minibroker.runtime.StateChange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,12 +40,15 @@ class StoppedBrokerTest {
     @Test
     @Timeout(60)
     @DisplayName("is shown with the learner's line, and ends each waiting command until the broker is restarted")
-    void reported() {
-        var broker = new Thread(() -> StateChange.run("a replay", StoppedBrokerTest::slip), "minibroker-1");
-        broker.setUncaughtExceptionHandler(StoppedBroker::threadDied);
+    void reported() throws ReflectiveOperationException {
+        BrokerCluster brokers = PrivateFields.read(ShellCommands.cluster(), "brokers");
+        EventLoop loop = PrivateFields.read(PrivateFields.read(PrivateFields.read(brokers.node(1), "broker"), "node"), "loop");
 
         assertThatThrownBy(() -> Command.run(() -> {
-            broker.start();
+            loop.submit(() -> {
+                Thread.currentThread().setUncaughtExceptionHandler(StoppedBroker::threadDied);
+                StateChange.run("a replay", StoppedBrokerTest::slip);
+            });
             new CountDownLatch(1).await();
         })).isInstanceOf(Refusal.class).hasMessage("broker 1 has stopped");
 
@@ -56,6 +61,17 @@ class StoppedBrokerTest {
         ShellCommands.restart(1);
         ShellCommands.kill(1);
         assertThatCode(() -> StoppedBroker.requireNone(60_000)).as("a wait for a killed broker").doesNotThrowAnyException();
+    }
+
+    @Test
+    @DisplayName("leaves a broker alone that was restarted before the old one's thread could report")
+    void restarted() {
+        ShellCommands.restart(1);
+
+        StoppedBroker.threadDied(new Thread("minibroker-1"), catchThrowable(StoppedBrokerTest::slip));
+
+        assertThatCode(() -> StoppedBroker.requireNone(60_000)).as("a command that waits").doesNotThrowAnyException();
+        assertThat(Command.call(ClusterView::faults)).isEmpty();
     }
 
     @Test
