@@ -46,6 +46,7 @@ import static brokerfromscratch.testkit.shell.TraceCommands.*
 
 java.util.Locale.setDefault(Locale.ROOT)
 Warnings.holdBack()
+MemoryStores.makeDefault()
 if (OwnBroker.isInUse()) OwnBroker.open(); else System.out.print("""
     Commands: cluster(1)  produce(topic, value)  consume(topic)  log(topic)  help()
     Unlike Kafka's defaults, these brokers clean up twice a second, keep records

@@ -4,9 +4,17 @@ package brokerfromscratch.testkit.shell;
 final class PrivateFields {
     private PrivateFields() {}
 
-    @SuppressWarnings("unchecked")                              // the caller knows the field's type
     static <T> T read(Object owner, String name) throws ReflectiveOperationException {
-        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+        return read(owner.getClass(), owner, name);
+    }
+
+    static <T> T readStatic(Class<?> type, String name) throws ReflectiveOperationException {
+        return read(type, null, name);
+    }
+
+    @SuppressWarnings("unchecked")                              // the caller knows the field's type
+    private static <T> T read(Class<?> lowest, Object owner, String name) throws ReflectiveOperationException {
+        for (Class<?> type = lowest; type != null; type = type.getSuperclass()) {
             for (var field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {
                     field.setAccessible(true);

@@ -1,6 +1,5 @@
 package brokerfromscratch.testkit.shell;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
-import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
 
@@ -27,13 +25,13 @@ public final class StreamsCommands {
     private static final Map<String, Object> CHANGED_DEFAULTS = Map.of(
         "default.key.serde", Serdes.StringSerde.class,
         "default.value.serde", Serdes.StringSerde.class,
-        "dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class,
+        "dsl.store.suppliers.class", MemoryStores.class,
         "statestore.cache.max.bytes", 0,
         "commit.interval.ms", 100,
         // Streams looks for closed windows when a record arrives, but by default at most once a second.
         StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX, 0L,
         StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION, 0L,
-        "windowstore.changelog.additional.retention.ms", Duration.ofDays(36_500).toMillis(),        // for made-up timestamps
+        "windowstore.changelog.additional.retention.ms", MemoryStores.FOREVER.toMillis(),
         "session.timeout.ms", 10_000);                  // an instance that is closed stays in its group for this time
     /** The store in which a left or outer join of two streams keeps the records that have no partner yet. */
     private static final Pattern OUTER_JOIN_STORE =

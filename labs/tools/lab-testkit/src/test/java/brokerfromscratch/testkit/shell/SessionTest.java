@@ -38,6 +38,7 @@ class SessionTest {
         Files.readAllLines(Checkout.root().resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh")).stream()
             .filter(line -> line.startsWith("import ")).forEach(line -> type(line + ";"));
         type("Warnings.holdBack()");
+        type("MemoryStores.makeDefault()");
     }
 
     @AfterAll
@@ -111,6 +112,20 @@ class SessionTest {
         type("produce(\"in\", \"-2\")");
 
         assertThat(text()).containsOnlyOnce("app-1 ends with").containsOnlyOnce("ArithmeticException: too warm");
+    }
+
+    @Test
+    @DisplayName("a Streams program of your own gets its default stores in memory, and is told so")
+    void defaultStore() {
+        type("var counting = new StreamsBuilder();");
+        type("counting.stream(\"in\", Consumed.with(Serdes.String(), Serdes.String())).groupByKey()"
+            + ".count(Materialized.as(\"n\"));");
+
+        type("var driver = new TopologyTestDriver(counting.build());");
+
+        assertThat(evaluate("driver.getKeyValueStore(\"n\").persistent()").join().value()).isEqualTo("false");
+        assertThat(text()).contains("RocksDB is not downloaded");
+        type("driver.close()");
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package brokerfromscratch.testkit.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Method;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -13,6 +12,6 @@ class ShieldedConsumerTest {
     @DisplayName("shields every method that this release of Kafka has")
     void complete() {
         assertThat(ShieldedConsumer.class.getMethods()).filteredOn(method -> method.getDeclaringClass() == KafkaConsumer.class)
-            .map(Method::toString).as("the methods to override").isEmpty();
+            .as("the methods to override").isEmpty();
     }
 }

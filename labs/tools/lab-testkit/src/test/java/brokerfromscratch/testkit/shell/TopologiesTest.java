@@ -14,14 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.TimeWindows;
-import org.apache.kafka.streams.state.WindowStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -96,8 +95,10 @@ class TopologiesTest {
         alarms.leftJoin(builder.stream("doors"), (alarm, door) -> "no door", JoinWindows.ofTimeDifferenceWithNoGrace(length))
             .to("unexplained");
         alarms.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(length)).emitStrategy(EmitStrategy.onWindowClose())
-            .count(Materialized.<Object, Long, WindowStore<Bytes, byte[]>>as("open").withRetention(Duration.ofHours(1)))
-            .toStream((window, count) -> window.key()).mapValues(count -> count.toString()).to("counts");
+            .count().toStream((window, count) -> window.key()).mapValues(count -> count.toString()).to("counts");
+        alarms.groupByKey().windowedBy(SessionWindows.ofInactivityGapWithNoGrace(length))
+            .emitStrategy(EmitStrategy.onWindowClose())
+            .count().toStream((window, count) -> window.key()).mapValues(count -> count.toString()).to("sessions");
         for (int minute = 1; minute <= 4; minute++) {
             produce("alarms", "c" + minute, "too warm", minute * 60_000L);
         }
@@ -106,6 +107,7 @@ class TopologiesTest {
 
         assertThat(records("unexplained")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
         assertThat(records("counts")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
+        assertThat(records("sessions")).as(this::text).extracting(ConsumerRecord::key).containsExactly("c1", "c2", "c3");
     }
 
     @Test
