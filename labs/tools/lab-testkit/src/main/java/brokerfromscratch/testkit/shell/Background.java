@@ -1,7 +1,6 @@
 package brokerfromscratch.testkit.shell;
 
 import brokerfromscratch.testkit.Clients;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -88,7 +87,7 @@ final class Background {
 
     /** A client that does not close, for example because another thread is polling it, must not prevent the next cluster. */
     void close() {
-        List.copyOf(members).forEach(member -> Utils.closeQuietly(() -> member.close(Duration.ZERO), member.name()));
+        List.copyOf(members).forEach(member -> Utils.closeQuietly(member::discard, member.name()));
         closings.forEach(closing -> Utils.closeQuietly(closing, "a client"));
     }
 }

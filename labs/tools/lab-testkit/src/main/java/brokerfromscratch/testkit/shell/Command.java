@@ -64,7 +64,7 @@ final class Command<T> {
     }
 
     /** Does the work, and all commands that it calls, in the caller's thread. */
-    private static <T, E extends Exception> T inThisThread(Question<T, E> work) throws E {
+    static <T, E extends Exception> T inThisThread(Question<T, E> work) throws E {
         synchronized (INSIDE.get()) {
             return work.answer();
         }

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minibroker.testing.Fault;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -20,6 +20,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -31,7 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class GroupConsumer {
     private static final Duration POLL = Duration.ofMillis(50);
-    /** A monitor is not fair, so without a pause between the polls, a command might never get its turn. */
+    /** Lets a command make several calls between two polls, and keeps a stalled member from spinning. */
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT_AWAITED = Duration.ofMinutes(1);
 
@@ -39,7 +40,7 @@ public final class GroupConsumer {
     private final ConsumerConfig config;
     private final Background background;
     private final KafkaConsumer<String, String> consumer;
-    private final Object turn = new Object();                       // guards the consumer
+    private final ConsumerThread thread;
     private final Object loan = new Object();                       // delays the next poll; Ctrl-C cannot leave a monitor locked
     private final Map<String, Uuid> topicIds = new ConcurrentHashMap<>();
     private final Runnable stopObserving;
@@ -52,7 +53,8 @@ public final class GroupConsumer {
         this.name = name;
         this.config = new ConsumerConfig(settings);
         this.background = background;
-        consumer = new ShieldedConsumer(settings, turn);
+        thread = new ConsumerThread("member " + name, this::giveUp);
+        consumer = new ShieldedConsumer(settings, thread);
         consumer.subscribe(topics, new Rebalances());
         stopObserving = ClusterView.onError(ApiKeys.FETCH, setting("client.id"), error -> {
             if (error == Errors.OFFSET_OUT_OF_RANGE) {
@@ -60,18 +62,18 @@ public final class GroupConsumer {
                     setting("auto.offset.reset")));
             }
         });
-        var thread = new Thread(this::pollUntilGone, "member " + name);
-        thread.setDaemon(true);
-        thread.start();
+        var polls = new Thread(this::pollUntilGone, "polls of " + name);
+        polls.setDaemon(true);
+        polls.start();
     }
 
     // ---- commands ----
 
     /** Asks the consumer something: {@code anna.call(c -> c.assignment())}. */
     public <T> T call(Function<KafkaConsumer<String, String>, T> question) {
-        if (Command.isInside() || Thread.holdsLock(turn)) {
+        if (Command.isInside()) {
             requireAlive();
-            return inTurn(() -> question.apply(consumer));
+            return thread.call(() -> question.apply(consumer));
         }
         Command.run(this::requireAlive);                            // also clears what an earlier Ctrl-C has left
         synchronized (loan) {
@@ -123,7 +125,7 @@ public final class GroupConsumer {
     private void closeUnnoticed() {
         var clientId = setting("client.id");
         var cluster = FaultCommands.linked();
-        inTurn(() -> state = State.GONE);
+        thread.run(() -> state = State.GONE);
         TraceCommands.hiding(clientId, () -> {
             var rules = Stream.of("OffsetCommit", "LeaveGroup", "ConsumerGroupHeartbeat")
                 .map(kind -> cluster.next(Integer.MAX_VALUE, kind).from(clientId).failWith("UNKNOWN_SERVER_ERROR")).toList();
@@ -136,7 +138,7 @@ public final class GroupConsumer {
     public void stall() {
         Command.run(() -> {
             var id = id();
-            inTurn(() -> state = State.STALLED);
+            thread.run(() -> state = State.STALLED);
             var limitMs = config.getInt("max.poll.interval.ms");
             Screen.say("%s does not poll; it stays in the group for max.poll.interval.ms=%d", name, limitMs);
             if (limitMs <= LONGEST_TIMEOUT_AWAITED.toMillis()) {
@@ -258,12 +260,19 @@ public final class GroupConsumer {
         return each.isEmpty() ? "no partition" : Screen.list(each);
     }
 
-    void close(Duration timeout) {
-        inTurn(() -> state = State.GONE);
-        background.members.remove(this);
-        stopObserving.run();
+    /** Closes the consumer without waiting for anything, because its cluster ends. */
+    void discard() {
+        thread.endCalls();
+        close(Duration.ZERO);
+    }
+
+    private void close(Duration timeout) {
+        forget();
         try {
-            Wait.running("the consumer of " + name + " to close", () -> consumer.close(CloseOptions.timeout(timeout)));
+            Wait.running("the consumer of " + name + " to close", () -> thread.run(() -> {
+                state = State.GONE;
+                consumer.close(CloseOptions.timeout(timeout));
+            }));
         } catch (KafkaException lastRequestsFailed) {
             // it is closed all the same, and warnings() has the reason
         }
@@ -275,24 +284,36 @@ public final class GroupConsumer {
         }
     }
 
-    private <T> T inTurn(Supplier<T> work) {
-        synchronized (turn) {
-            return work.get();
-        }
+    private void forget() {
+        background.members.remove(this);
+        stopObserving.run();
+    }
+
+    private void giveUp() {
+        state = State.GONE;
+        forget();
+        Screen.say("%s is stuck, probably in a callback of yours, so the shell has given up that consumer", name);
+        Screen.say("it keeps its partitions for max.poll.interval.ms=%s, and its thread runs until /reset",
+            setting("max.poll.interval.ms"));
     }
 
     // ---- the thread ----
 
     private void pollUntilGone() {
         while (state != State.GONE) {
-            synchronized (loan) {
-                synchronized (turn) {
-                    if (isPolling()) {
-                        poll();
-                    }
-                }
-            }
+            queuePoll().join();
             LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private CompletableFuture<?> queuePoll() {
+        synchronized (loan) {
+            return thread.submit(() -> {
+                if (isPolling()) {
+                    poll();
+                }
+                return null;
+            });
         }
     }
 
@@ -304,9 +325,11 @@ public final class GroupConsumer {
                 background.events.read(group(), name, topicIds.get(record.topic()), record);
                 hasRead = true;
             }
+        } catch (InterruptException afterCtrlC) {
+            // the next poll continues
         } catch (RuntimeException | Error e) {                      // a learner's assignor throws a TodoError
             background.events.add("%s stops until resume(), because poll throws %s".formatted(name, Warnings.inWords(e)));
-            state = State.STALLED;
+            state = isPolling() ? State.STALLED : state;
         }
     }
 

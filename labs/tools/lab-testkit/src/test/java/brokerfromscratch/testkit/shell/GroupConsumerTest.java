@@ -7,11 +7,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -57,5 +60,30 @@ class GroupConsumerTest {
 
         assertThat(insideKafka).doesNotHaveValue(shell);
         assertThat(said.toString(StandardCharsets.UTF_8)).containsPattern("anna reads .* after");
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("is given up after Ctrl-C in a callback that ignores interrupts, and the next commands work")
+    void stuck() throws Exception {
+        var anna = ClientCommands.member("anna", "g", "t");
+        var shell = Thread.currentThread();
+        var endOfTest = new CompletableFuture<Void>();
+
+        assertThatThrownBy(() -> anna.run(consumer -> {
+            consumer.commitAsync((offsets, failure) -> {
+                shell.interrupt();
+                endOfTest.join();
+            });
+            while (true) {
+                consumer.poll(Duration.ofMillis(10));
+            }
+        })).hasMessage("interrupted");
+        ShellCommands.produce("t", "after");
+        ShellCommands.close();
+        endOfTest.complete(null);
+
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("has given up that consumer", "acknowledged: t-0, offset 0");
+        assertThat(anna).hasToString("anna is gone");
     }
 }
