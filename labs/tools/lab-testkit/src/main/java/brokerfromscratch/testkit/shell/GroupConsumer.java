@@ -5,13 +5,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minibroker.testing.Fault;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -22,6 +20,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,17 +32,16 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class GroupConsumer {
     private static final Duration POLL = Duration.ofMillis(50);
-    /** A monitor is not fair, so without a pause between the polls, a command might never get its turn. */
+    /** Lets a command make several calls between two polls, and keeps a stalled member from spinning. */
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT_AWAITED = Duration.ofMinutes(1);
-    /** The owner of Kafka's lock on a consumer while that lock is free. */
-    private static final long NO_THREAD = -1;
 
     private final String name;
     private final ConsumerConfig config;
     private final Background background;
     private final KafkaConsumer<String, String> consumer;
-    private final Object turn = new Object();                       // guards the consumer; Ctrl-C cannot leave a monitor locked
+    private final ConsumerThread thread;
+    private final Object loan = new Object();                       // delays the next poll; Ctrl-C cannot leave a monitor locked
     private final Map<String, Uuid> topicIds = new ConcurrentHashMap<>();
     private final Runnable stopObserving;
     private volatile State state = State.POLLING;
@@ -55,7 +53,8 @@ public final class GroupConsumer {
         this.name = name;
         this.config = new ConsumerConfig(settings);
         this.background = background;
-        consumer = new KafkaConsumer<>(settings);
+        thread = new ConsumerThread("member " + name, this::giveUp);
+        consumer = new ShieldedConsumer(settings, thread);
         consumer.subscribe(topics, new Rebalances());
         stopObserving = ClusterView.onError(ApiKeys.FETCH, setting("client.id"), error -> {
             if (error == Errors.OFFSET_OUT_OF_RANGE) {
@@ -63,20 +62,26 @@ public final class GroupConsumer {
                     setting("auto.offset.reset")));
             }
         });
-        var thread = new Thread(this::pollUntilGone, "member " + name);
-        thread.setDaemon(true);
-        thread.start();
+        var polls = new Thread(this::pollUntilGone, "polls of " + name);
+        polls.setDaemon(true);
+        polls.start();
     }
 
     // ---- commands ----
 
     /** Asks the consumer something: {@code anna.call(c -> c.assignment())}. */
     public <T> T call(Function<KafkaConsumer<String, String>, T> question) {
+        if (Command.isInside()) {
+            requireAlive();
+            return thread.call(() -> question.apply(consumer));
+        }
         Command.run(this::requireAlive);                            // also clears what an earlier Ctrl-C has left
-        try {
-            return Command.inThisThread(() -> lendTo(question));    // so Ctrl-C can end an endless loop
-        } catch (RuntimeException e) {
-            throw Slips.shorten(e);
+        synchronized (loan) {
+            try {
+                return question.apply(consumer);                    // in JShell's thread, so Ctrl-C can end an endless loop
+            } catch (RuntimeException e) {
+                throw Slips.shorten(e);
+            }
         }
     }
 
@@ -120,7 +125,7 @@ public final class GroupConsumer {
     private void closeUnnoticed() {
         var clientId = setting("client.id");
         var cluster = FaultCommands.linked();
-        inTurn(() -> state = State.GONE);
+        thread.run(() -> state = State.GONE);
         TraceCommands.hiding(clientId, () -> {
             var rules = Stream.of("OffsetCommit", "LeaveGroup", "ConsumerGroupHeartbeat")
                 .map(kind -> cluster.next(Integer.MAX_VALUE, kind).from(clientId).failWith("UNKNOWN_SERVER_ERROR")).toList();
@@ -133,7 +138,7 @@ public final class GroupConsumer {
     public void stall() {
         Command.run(() -> {
             var id = id();
-            inTurn(() -> state = State.STALLED);
+            thread.run(() -> state = State.STALLED);
             var limitMs = config.getInt("max.poll.interval.ms");
             Screen.say("%s does not poll; it stays in the group for max.poll.interval.ms=%d", name, limitMs);
             if (limitMs <= LONGEST_TIMEOUT_AWAITED.toMillis()) {
@@ -255,12 +260,19 @@ public final class GroupConsumer {
         return each.isEmpty() ? "no partition" : Screen.list(each);
     }
 
-    void close(Duration timeout) {
-        inTurn(() -> state = State.GONE);
-        background.members.remove(this);
-        stopObserving.run();
+    /** Closes the consumer without waiting for anything, because its cluster ends. */
+    void discard() {
+        thread.endCalls();
+        close(Duration.ZERO);
+    }
+
+    private void close(Duration timeout) {
+        forget();
         try {
-            Wait.running("the consumer of " + name + " to close", () -> consumer.close(CloseOptions.timeout(timeout)));
+            Wait.running("the consumer of " + name + " to close", () -> thread.run(() -> {
+                state = State.GONE;
+                consumer.close(CloseOptions.timeout(timeout));
+            }));
         } catch (KafkaException lastRequestsFailed) {
             // it is closed all the same, and warnings() has the reason
         }
@@ -272,53 +284,36 @@ public final class GroupConsumer {
         }
     }
 
-    private <T> T inTurn(Supplier<T> work) {
-        synchronized (turn) {
-            return work.get();
-        }
+    private void forget() {
+        background.members.remove(this);
+        stopObserving.run();
     }
 
-    private <T> T lendTo(Function<KafkaConsumer<String, String>, T> question) {
-        if (Thread.holdsLock(turn)) {
-            return question.apply(consumer);        // a nested call may come from a callback, where Kafka's lock must stay held
-        }
-        synchronized (turn) {
-            try {
-                return question.apply(consumer);
-            } catch (Error e) {
-                unlockConsumer();
-                throw e;
-            }
-        }
-    }
-
-    /**
-     * Frees Kafka's lock on the consumer if this thread still holds it. JShell's Ctrl-C is an {@code Error} that can arrive while
-     * Kafka takes or releases that lock.
-     */
-    private void unlockConsumer() {
-        try {
-            Object delegate = PrivateFields.read(consumer, "delegate");
-            AtomicLong owner = PrivateFields.read(delegate, "currentThread");
-            if (owner.get() == Thread.currentThread().getId()) {
-                PrivateFields.<AtomicInteger>read(delegate, hasNewProtocol() ? "refCount" : "refcount").set(0);
-                owner.set(NO_THREAD);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this release of Kafka locks a consumer differently", e);
-        }
+    private void giveUp() {
+        state = State.GONE;
+        forget();
+        Screen.say("%s is stuck, probably in a callback of yours, so the shell has given up that consumer", name);
+        Screen.say("it keeps its partitions for max.poll.interval.ms=%s, and its thread runs until /reset",
+            setting("max.poll.interval.ms"));
     }
 
     // ---- the thread ----
 
     private void pollUntilGone() {
         while (state != State.GONE) {
-            synchronized (turn) {
+            queuePoll().join();
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private CompletableFuture<?> queuePoll() {
+        synchronized (loan) {
+            return thread.submit(() -> {
                 if (isPolling()) {
                     poll();
                 }
-            }
-            LockSupport.parkNanos(PAUSE.toNanos());
+                return null;
+            });
         }
     }
 
@@ -330,9 +325,11 @@ public final class GroupConsumer {
                 background.events.read(group(), name, topicIds.get(record.topic()), record);
                 hasRead = true;
             }
+        } catch (InterruptException afterCtrlC) {
+            // the next poll continues
         } catch (RuntimeException | Error e) {                      // a learner's assignor throws a TodoError
             background.events.add("%s stops until resume(), because poll throws %s".formatted(name, Warnings.inWords(e)));
-            state = State.STALLED;
+            state = isPolling() ? State.STALLED : state;
         }
     }
 
