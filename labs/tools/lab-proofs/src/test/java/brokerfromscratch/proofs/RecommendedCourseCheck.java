@@ -115,6 +115,19 @@ class RecommendedCourseCheck {
 
     @Test
     @Tag("long")
+    @DisplayName("a check fails if the clients notice nothing, but a quick test does")
+    void greenMeansRight() throws IOException {
+        start();
+        save("""
+            var address = plaintextAddress("advertised.listeners");
+            return new Node(Integer.parseInt(text("node.id")), address.getHostString(), address.getPort());""");
+
+        assertThat(lab(1, "check")).contains("Step 2 is green", "a quick test finds a fault", "FAILED  Settings.self");
+        assertThat(root.resolve(PROJECT + "/target/lab/results.json")).content().contains("failedQuickTests", "Settings.self");
+    }
+
+    @Test
+    @Tag("long")
     @DisplayName("the quick tests of a later step or lab say where the project is")
     void laterStep() throws IOException {
         var where = "Your project is at step 31.2";

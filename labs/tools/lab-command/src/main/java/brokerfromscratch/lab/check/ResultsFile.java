@@ -33,12 +33,21 @@ public final class ResultsFile {
 
     /** Replaces the file in one step. Writes nothing if the checks could not begin, because the folder may be the problem. */
     public static void write(LabReport report, Path folder) {
+        write(report, List.of(), folder);
+    }
+
+    /** The same after quick tests, of which these have failed. */
+    public static void write(LabReport report, List<String> failedQuickTests, Path folder) {
         if (!isFor(report)) {
             return;
         }
         try {
             var json = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-            RecordFile.replace(folder.resolve(NAME), json.writeValueAsBytes(content(report)));
+            var content = content(report);
+            if (!failedQuickTests.isEmpty()) {
+                content.putAll(object("coreGreen", false, "failedQuickTests", failedQuickTests));
+            }
+            RecordFile.replace(folder.resolve(NAME), json.writeValueAsBytes(content));
         } catch (LabException refusal) {
             throw new NotJudged(refusal.getMessage(), refusal);
         } catch (IOException e) {

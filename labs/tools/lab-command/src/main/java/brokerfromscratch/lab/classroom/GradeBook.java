@@ -137,6 +137,22 @@ final class GradeBook {
         rosters = rosters.with(newRoster, earlier);
     }
 
+    /**
+     * Takes a list of teams only for this lab, if that was graded before one of the later labs. Returns false if it doesn't.
+     *
+     * @param labs their folders, beginning with the one that is graded again
+     */
+    boolean useForEarlierLab(Roster teams, List<String> labs) {
+        var graded = labs.stream().filter(lab -> countsTasks(lab).isPresent()).toList();
+        var isEarlier = graded.size() > 1 && graded.get(0).equals(labs.get(0));
+        var isListOfTeams = Rosters.hasTeams(teams.people()) && teams.export().kind() == Export.Kind.NONE;
+        if (isEarlier && isListOfTeams && !rosters.latest().people().isEmpty()) {
+            rosters = rosters.withTeamsIn(labs.get(0).substring(0, 2), teams);
+            return true;
+        }
+        return false;
+    }
+
     /** Returns the term without this run. Call it before {@link #count}. */
     Term asStored() {
         return new Term(new TaskMarks(earlier, countingTasks, countsAfter).grades(), rosters);

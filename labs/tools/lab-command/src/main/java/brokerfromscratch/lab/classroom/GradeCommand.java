@@ -135,7 +135,7 @@ public final class GradeCommand implements Callable<Integer> {
                 runner.stop();
                 publisher.publishInterrupted();
             }));
-            var moved = useRoster(input.people, book, files, terminal);
+            var moved = useRoster(input, book, files, terminal);
             terminal.say("%sYou can stop with Ctrl-C. Run the same command again to continue.%n", trust ? UNPROTECTED : "");
             var submissions = input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked"));
             var grading = new Grading(submissions, input.inbox.folder().toString(), terminal);
@@ -150,8 +150,16 @@ public final class GradeCommand implements Callable<Integer> {
         }
     }
 
-    private static MovedMarks useRoster(Roster peopleOrNull, GradeBook book, OutputFiles files, Terminal terminal) {
+    private static MovedMarks useRoster(Input input, GradeBook book, OutputFiles files, Terminal terminal) {
         var stored = book.asStored();
+        var peopleOrNull = input.people;
+        var fromThisLab = input.course.parts().stream().flatMap(part -> part.labs().stream())
+            .dropWhile(each -> each != input.only).map(CourseLab::folder).toList();
+        if (peopleOrNull != null && book.useForEarlierLab(peopleOrNull, fromThisLab)) {
+            terminal.say("This roster sets only the teams of lab %s. The grade book keeps the latest one.", input.only.lab());
+            peopleOrNull.remarks().forEach(remark -> terminal.say("  %s", remark));
+            return MovedMarks.of(stored, files.earlierRules(), stored);
+        }
         if (peopleOrNull != null) {
             book.use(peopleOrNull);
             terminal.say("People in the roster: %d", peopleOrNull.people().size());

@@ -72,13 +72,19 @@ record Rosters(Roster latest, Map<String, List<Roster.Person>> ofLabs) {
             left.map(old -> keepsTeams ? old : old.inTeams(List.of()))).toList());
     }
 
+    /** Gives one lab the teams of this roster. It may be an old list, so the latest one stays, with its names. */
+    Rosters withTeamsIn(String lab, Roster given) {
+        var renamed = new Roster(latest.correct(given.people()), List.of(), Export.NONE, false);
+        return with(lab, new Rosters(renamed, ofLabs).afterGrading(lab, renamed).of(lab));
+    }
+
     private Rosters with(String lab, List<Roster.Person> people) {
         var all = new TreeMap<>(ofLabs);
         all.put(lab, people);
         return new Rosters(latest, all);
     }
 
-    private static boolean hasTeams(List<Roster.Person> people) {
+    static boolean hasTeams(List<Roster.Person> people) {
         return people.stream().anyMatch(person -> !person.teams().isEmpty());
     }
 }

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -243,9 +244,11 @@ public final class Progress {
         });
     }
 
-    /** Leaves the current lab, and keeps its progress. */
-    public void left() {
-        change(place -> place.current = null);
+    /** Leaves the current lab for the one of this route that the learner began last, if there is one. */
+    public void leftFor(Route route) {
+        var begun = route.open(this).stream().filter(lab -> lab(lab).isOpened())
+            .max(Comparator.comparing((String lab) -> lab(lab).started).thenComparing(route.labs()::indexOf));
+        change(place -> place.current = begun.orElse(null));
     }
 
     /** Saves a change to a lab that was checked. If there is no current lab, this one becomes it. */

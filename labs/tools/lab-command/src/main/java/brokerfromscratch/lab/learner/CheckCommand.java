@@ -131,12 +131,20 @@ public final class CheckCommand implements Callable<Integer> {
             var job = narrowed(whole, context.progress().lab(lab.lab()));
             var live = listener(context, lab, route.map(any -> LastPass.of(job, repository)));
             var report = engine.checkRest(job, passed, live);
+            var refutations = isGreen(report) ? failedQuickTests(lab, context) : List.<Verdict>of();
+            var isRefuted = !refutations.isEmpty();
             if (route.isPresent() && !report.sources().equals(Fingerprint.of(job.sources()))) {
                 terminal.say("You saved a file while the checks ran, so this result is about your earlier code.");
             } else {
-                ResultsFile.write(report, job.work());
+                ResultsFile.write(report, refutations.stream().map(Verdict::title).toList(), job.work());
             }
-            live.sayReport(report, all, step != null);
+            if (isRefuted) {
+                terminal.say("");
+                terminal.say("Kafka's clients notice nothing, but a quick test finds a fault:");
+                new RulesReport(Optional.empty(), refutations).lines().forEach(line -> terminal.say("%s", line));
+            } else {
+                live.sayReport(report, all, step != null);
+            }
             if (lab instanceof OwnBrokerLab own) {
                 own.differences(job.sources(), report, failed -> withOurAnswers(own, failed, engine, context))
                     .forEach(terminal::say);
@@ -144,10 +152,9 @@ public final class CheckCommand implements Callable<Integer> {
                     terminal.say("%n%s", TaskRoute.STILL_EMPTY);
                 }
             }
-            if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
+            if (seed != null && !isRefuted && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
             }
-            var isRefuted = isGreen(report) && failsQuickTest(lab, context);
             if (route.isPresent() && !isRefuted) {
                 route.get().testGreenAnswers(report);
             }
@@ -158,25 +165,20 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** A client can't see every fault, such as a missing {@code force}. The quick tests fit only the book's design. */
-    private boolean failsQuickTest(CourseLab checked, LearnerContext context) throws IOException {
+    private List<Verdict> failedQuickTests(CourseLab checked, LearnerContext context) throws IOException {
         if (!(checked instanceof OwnBrokerLab lab) || !isOfProject() || context.hasPace(Pace.DESIGN)) {
-            return false;
+            return List.of();
         }
         var tasks = tasksOfStep(lab);
         if (tasks != null && tasks.isEmpty()) {
-            return false;
+            return List.of();
         }
         var passed = Passed.of(context);
         try (var tests = new RulesRun(context.repository(), lab.check(), lab::pieces)) {
             var report = tasks == null ? tests.ofLab(lab.sourceRoot(), Integer.parseInt(lab.lab()))
                 : tests.ofTasks(lab.sourceRoot(), tasks);
             passed.note(report);
-            var failed = report.verdicts().stream().filter(verdict -> verdict.kind() == Verdict.Kind.FAILED).toList();
-            if (!failed.isEmpty()) {
-                context.terminal().say("%nKafka's clients notice nothing, but a quick test finds a fault:%n");
-                new RulesReport(report.problem(), failed).lines().forEach(line -> context.terminal().say("%s", line));
-            }
-            return !failed.isEmpty();
+            return report.verdicts().stream().filter(verdict -> verdict.kind() == Verdict.Kind.FAILED).toList();
         }
     }
 

@@ -34,7 +34,7 @@ public record RouteChoice(LearnerContext context) {
     /** The next step is in the current lab, so a lab that the route doesn't have would keep the learner from it. */
     private void leaveLabBeside(Route route, boolean wasOnIt) {
         context.progress().current().filter(lab -> !route.labs().contains(lab))
-            .filter(lab -> !(wasOnIt && route.laterLabs().contains(lab))).ifPresent(lab -> context.progress().left());
+            .filter(lab -> !(wasOnIt && route.laterLabs().contains(lab))).ifPresent(lab -> context.progress().leftFor(route));
     }
 
     /** Performs {@code lab --pace}. With an empty word, it lists the paces. */

@@ -43,6 +43,21 @@ class WeeksTest {
     }
 
     @Test
+    @DisplayName("an earlier lab's roster doesn't come back for the next lab")
+    void oldRoster() throws Exception {
+        handIn("one", "Red", 31, SOLVED);
+        handIn("two", "Red", 32, SOLVED);
+        handIn("three", "Red", 33, SOLVED);
+        instructor.grade("one", instructor.roster("Name,Team\nAda,Red\nBo,Blue"));
+        instructor.grade("two", instructor.roster("Name,Team\nAda,Blue\nBo,Red"));
+
+        instructor.grade("one", instructor.roster("Name,Team\nAda,Red\nBo,Blue"), "--lab", "31");
+        instructor.grade("three");
+
+        assertThat(instructor.marks(33)).as("Red's file counts for Bo").containsExactly("Ada", "Bo 0");
+    }
+
+    @Test
     @DisplayName("a namesake who joins later costs nobody an earlier mark, while a corrected name brings one, which is printed")
     void newcomers() throws Exception {
         handIn("one", "Nora Quist", 31, SOLVED);
