@@ -146,7 +146,7 @@
   </build>
 
   <profiles>
-    <!-- In the book's repository, the tests include its exercise. A copy of this project has none, and can drop this profile. -->
+    <!-- In the book's repository, the tests include its exercise. A copy of this project has none, and can drop two profiles. -->
     <profile>
       <id>exercise</id>
       <activation>
@@ -154,6 +154,9 @@
           <exists>${basedir}/../failure-tests/src/shipping/YourTest.java</exists>
         </file>
       </activation>
+      <properties>
+        <excludedGroups>needs-the-bugs</excludedGroups>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -176,6 +179,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The book's own build also proves that the exercise has its bugs. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
     </profile>
     <!-- -Ptestcontainers: each test class gets Apache Kafka in a container, in place of the broker in its own JVM -->
     <profile>
