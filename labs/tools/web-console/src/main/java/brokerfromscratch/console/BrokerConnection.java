@@ -87,7 +87,7 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     Optional<MetadataResponse> metadata() {
-        if (!answers) {
+        if (!answers || metadataVersion == 0) {
             ask(new ApiVersionsRequest.Builder().build((short) 0)).map(ApiVersionsResponse.class::cast).ifPresent(versions ->
                 metadataVersion = (short) Math.min(METADATA_VERSION, versions.apiVersion(ApiKeys.METADATA.id).maxVersion()));
         }

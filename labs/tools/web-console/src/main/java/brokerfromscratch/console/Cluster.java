@@ -23,7 +23,7 @@ record Cluster(List<Node> nodes, SortedMap<String, List<Partition>> topics, bool
         }
     }
 
-    /** Without a majority, a broker that believes that it leads may have been replaced. */
+    /** Returns true if most brokers answer. */
     boolean hasMajority() {
         return 2 * nodes.stream().filter(Node::answers).count() > nodes.size();
     }

@@ -16,8 +16,8 @@ import org.apache.kafka.common.TopicPartition;
  *   the new leader acknowledges                    100             so three readings are lost
  * </pre>
  *
- * <p>Without a majority, nobody is elected. So an offset that is given again then comes from a leader that was replaced, and
- * with {@code acks=1}, it's the new reading that will be lost.
+ * <p>While no broker has recent metadata, an offset that is given again comes from a leader that was replaced. With
+ * {@code acks=1}, it's the new reading that will be lost then.
  */
 final class LossDetector {
     private static final int REMEMBERED = 10_000;                    // of one partition
@@ -48,16 +48,30 @@ final class LossDetector {
     /** Must be called in the order in which the producer gets its responses. */
     synchronized void acknowledged(TopicPartition partition, long offset, String acks, Cluster cluster) {
         var readings = acknowledged.computeIfAbsent(partition, first -> new ArrayDeque<>());
+        revise(cluster);
         var doomed = byReplacedLeader.get(partition);
         var isFromReplacedLeader = doomed != null ? offset == doomed.getLast().offset + 1
-            : !cluster.hasMajority() && !readings.isEmpty() && offset <= readings.getLast().offset;
+            : !cluster.isKnown() && !readings.isEmpty() && offset <= readings.getLast().offset;
         if (isFromReplacedLeader) {
             byReplacedLeader.computeIfAbsent(partition, first -> new ArrayDeque<>()).addLast(new Acknowledged(offset, acks));
             return;
         }
         Optional.ofNullable(byReplacedLeader.remove(partition)).ifPresent(gone -> report(partition, gone));
-        loseFrom(partition, offset);
-        readings.addLast(new Acknowledged(offset, acks));
+        add(partition, new Acknowledged(offset, acks));
+    }
+
+    /** With ZooKeeper or separate controllers, a minority can get a new leader, and we may learn that after its first answers. */
+    private void revise(Cluster cluster) {
+        if (cluster.isKnown() && !cluster.hasMajority()) {
+            byReplacedLeader.forEach((partition, readings) -> readings.forEach(reading -> add(partition, reading)));
+            byReplacedLeader.clear();
+        }
+    }
+
+    private void add(TopicPartition partition, Acknowledged reading) {
+        var readings = acknowledged.get(partition);
+        loseFrom(partition, reading.offset);
+        readings.addLast(reading);
         if (readings.size() > REMEMBERED) {
             readings.removeFirst();
         }
@@ -67,6 +81,7 @@ final class LossDetector {
     synchronized void look(Cluster cluster, long nowMs) {
         acknowledged.keySet().removeIf(partition -> cluster.partition(partition).isEmpty());
         byReplacedLeader.keySet().retainAll(acknowledged.keySet());
+        revise(cluster);
         lost.keySet().retainAll(cluster.topics().keySet());
         acknowledged.forEach((partition, readings) -> {
             var log = logOfLeader(cluster, partition, nowMs)
@@ -82,7 +97,7 @@ final class LossDetector {
 
     /** Empty while the leader is silent or may have been replaced, because its last offset is out of date then. */
     private static Optional<ShortLog> logOfLeader(Cluster cluster, TopicPartition name, long nowMs) {
-        return cluster.partition(name).stream().filter(any -> cluster.isKnown() && cluster.hasMajority())
+        return cluster.partition(name).stream().filter(any -> cluster.isKnown())
             .filter(partition -> cluster.nodes().stream().anyMatch(node -> node.id() == partition.leader() && node.answers()))
             .flatMap(partition -> partition.replicas().stream().filter(replica -> replica.broker() == partition.leader()))
             .filter(replica -> replica.logEndOffset() != null)

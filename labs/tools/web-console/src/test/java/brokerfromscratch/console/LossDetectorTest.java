@@ -60,8 +60,7 @@ class LossDetectorTest {
     @Test
     @DisplayName("are not lost because a leader that answers alone has a shorter log, but those that it acknowledges are")
     void replacedLeader() {
-        var alone = new Cluster(Stream.of(1, 2, 3).map(id -> new Cluster.Node(id, "", id == 2, 1)).toList(),
-            cluster(50, true).topics(), true);
+        var alone = alone(false);
         losses.look(alone, 0);
         losses.look(alone, 6_000);
         LongStream.of(50, 51).forEach(offset -> losses.acknowledged(PARTITION, offset, "1", alone));
@@ -70,6 +69,20 @@ class LossDetectorTest {
         losses.acknowledged(PARTITION, 104, "1", cluster(105, true));
 
         assertThat(events.latest()).singleElement().extracting(Events.Event::text).asString().contains("offsets 50 to 51");
+    }
+
+    @Test
+    @DisplayName("are lost if a broker that answers alone turns out to be the new leader, as it can with ZooKeeper")
+    void electedAlone() {
+        losses.acknowledged(PARTITION, 100, "1", alone(false));
+        losses.acknowledged(PARTITION, 101, "1", alone(true));
+
+        assertThat(events.latest()).singleElement().extracting(Events.Event::text).asString().contains("offsets 100 to 103");
+    }
+
+    private static Cluster alone(boolean isKnown) {
+        return new Cluster(Stream.of(1, 2, 3).map(id -> new Cluster.Node(id, "", id == 2, 1)).toList(),
+            cluster(50, true).topics(), isKnown);
     }
 
     private static Cluster cluster(long end, boolean answers) {

@@ -188,6 +188,20 @@ class PageTest {
         press(leader, "start");
     }
 
+    @Test
+    @DisplayName("a console that is given one address finds the other brokers, and goes on looking")
+    void oneAddress() throws InterruptedException {
+        try (var watch = new ClusterWatch(console.bootstrapServers().split(",")[0], Login.NONE, new Events())) {
+            watch.connect();
+            watch.look();
+
+            Browser.eventually(() -> {
+                watch.look();
+                assertThat(watch.latest().nodes()).hasSize(3).allMatch(Cluster.Node::answers);
+            });
+        }
+    }
+
     private static void press(int broker, String button) {
         browser.click("#broker-" + broker + " [data-button=" + button + "]");
     }
