@@ -7,10 +7,12 @@ import minibroker.testing.TestCluster;
 import minibroker.testing.WithCluster;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proves the exercise as we hand it out. {@link YourTest} shows that an ordinary test misses all three bugs. */
 @WithCluster
+@Tag("needs-the-bugs")
 @DisplayName("Our failure test passes for the correct monitor, and shows that")
 class BugsTest {
     private interface FailureTest {
