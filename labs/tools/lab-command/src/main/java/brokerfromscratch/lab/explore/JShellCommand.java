@@ -139,10 +139,10 @@ public final class JShellCommand implements Callable<Integer> {
                 return new Script(script.toString(), source).play(System.out, options);
             }
         }
+        var command = new ArrayList<>(List.of(Jdk.jshell()));       // asks for a JDK if this is none, even for a pipe
         if (!Terminal.hasKeyboard()) {
             return new Script("the input", System.in).play(System.out, options);
         }
-        var command = new ArrayList<>(List.of(Jdk.jshell()));
         command.addAll(options);
         return ChildProcess.runInteractive(command);
     }

@@ -30,7 +30,7 @@ class FinaleTrialsTest {
         "07, accepts-late-commits,          NONE instead of ILLEGAL_GENERATION",
         "13, waits-for-a-majority,          this in-sync follower lacks",
         "17, votes-for-everybody,           have both won",
-        "20, remembers-the-last-batch-only, not acknowledged"})
+        "20, remembers-the-last-batch-only, OUT_OF_ORDER_SEQUENCE_NUMBER"})
     @DisplayName("fails with a typical mistake of each lab of the short route, without the help of the lab's checks")
     void mistake(String number, String name, String failure, @TempDir Path folder) throws Exception {
         var lab = Course.of(OURS).lab(number);
