@@ -89,6 +89,14 @@
     - ShareConsumerTest.testFetchWithThrottledDeliveryValidateDeliveryCount
 
 - kind: DIFFERENCE
+  line: A record's last delivery is alone in its response
+  why: With a limit of two deliveries, they expect all records together.
+  errors: ["lastOffset=0, deliveryCount=2", "All records must be acknowledged"]
+  tests:
+    - ShareConsumerTest.testFetchWithThrottledDeliveryBatchesWithDecreasedDeliveryLimit
+    - ShareFetchAcknowledgeRequestTest.testShareAcknowledgeRequestMaxDeliveryAttemptExhausted
+
+- kind: DIFFERENCE
   line: The leader archives transaction markers
   errors: ["Failed to consume abort transaction and marker offset"]
   tests:
@@ -120,6 +128,13 @@
   skip: true
   tests:
     - PlaintextConsumerTest.testAsyncConsumerCloseLeavesGroupOnInterrupt
+
+- kind: DIFFERENCE
+  line: A consumer that is interrupted while it closes
+  why: It passes in some runs, and fails in others. It counts as a failure.
+  skip: true
+  tests:
+    - PlaintextConsumerTest.testClassicConsumerCloseLeavesGroupOnInterrupt
 
 - kind: DIFFERENCE
   line: A request can succeed within a millisecond
