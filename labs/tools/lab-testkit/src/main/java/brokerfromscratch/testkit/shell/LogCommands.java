@@ -161,7 +161,8 @@ public final class LogCommands {
     private static String words(String topic, DiskLog.Entry entry) {
         var record = entry.record();
         var words = RecordWords.of(topic, Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()));
-        var headers = Stream.of(record.headers()).map(each -> each.key() + ": " + RecordWords.field(each.value())).toList();
+        var headers = Stream.of(record.headers()).filter(any -> !Topic.isInternal(topic))       // an offset's is its topic's id
+            .map(each -> each.key() + ": " + RecordWords.field(each.value())).toList();
         return Screen.shortened(words) + (headers.isEmpty() ? "" : "  " + headers) + (entry.isTombstone() ? "  (tombstone)" : "");
     }
 
