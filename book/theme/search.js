@@ -189,8 +189,9 @@ const show = async () => {
 /** Waits for the index, because a fast reader presses Enter before it has loaded. */
 const openFirstHit = async () => {
   const wanted = field.value;
+  const isRetry = !prepared;
   await show();
-  if (field.value === wanted && !found.hidden) found.querySelector('a')?.click();
+  if (!isRetry && field.value === wanted && !found.hidden) found.querySelector('a')?.click();
 };
 
 /** @param {number} step */

@@ -166,7 +166,7 @@ class ReadingTest {
         browser.open(CHAPTER_02, ".open-course");
         browser.run("scrollTo({top: 3000, behavior: 'instant'}); document.querySelector('.open-course').click()");
 
-        browser.click(".close-course");
+        browser.actions().sendKeys(Keys.ENTER).perform();           // Close has the focus
 
         assertThat(browser.run("return [scrollY, document.querySelector('#course').offsetHeight]")).isEqualTo(List.of(3000L, 0L));
     }

@@ -133,7 +133,7 @@ final class PartitionSituations extends Situations {
         endOffset = 0;
         sequence = 0;
         // An answer with a field of its own wouldn't know about batches that it hasn't stored.
-        if (dice.laterOneIn(5) && Yours.hasOnlyFields("Partition", Set.of("byLastOffset", "sequences"))) {
+        if (dice.laterOneIn(5) && Yours.hasOnlyFields("Partition", Set.of("byLastOffset", "sequences", "heapBytes"))) {
             for (int left = dice.oneOf(3, 5); left > 0; left--) {
                 var records = Batches.plain(endOffset, BILLION, 5);
                 stored().put(note(BILLION).last(), records);
