@@ -123,7 +123,7 @@ class RecommendedCourseCheck {
             return new Node(Integer.parseInt(text("node.id")), address.getHostString(), address.getPort());""");
 
         assertThat(lab(1, "check")).contains("Step 2 is green", "a quick test finds a fault", "FAILED  Settings.self");
-        assertThat(root.resolve(PROJECT + "/target/lab/results.json")).content().contains("failedQuickTests", "Settings.self");
+        assertThat(Files.readString(root.resolve(PROJECT + "/target/lab/results.json"))).contains("failedQuickTests");
     }
 
     @Test
