@@ -105,7 +105,7 @@ class CourseTest {
     void inTheReadme() throws IOException {
         var top = Files.readString(Path.of("../../../README.md")).replace("\r", "").split("\n## ")[0];
 
-        assertThat(top).containsSubsequence("\n./lab demo\nmvn verify\n", "\n./lab start --tasks\n", OwnBrokerLab.IDE_FOLDER);
+        assertThat(top).containsSubsequence("\n./lab demo\nmvn verify\n", "`./lab start --tasks`", OwnBrokerLab.IDE_FOLDER);
     }
 
     private void yaml(String path) throws IOException {
