@@ -55,7 +55,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>solution-41-everyday-streams</artifactId>
-          <version>25-SNAPSHOT</version>
+          <version>26-SNAPSHOT</version>
         </dependency>
         <dependency>
           <!-- Kafka Streams needs the client of its own release -->

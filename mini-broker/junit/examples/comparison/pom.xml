@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>25-SNAPSHOT</version>
+          <version>26-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
