@@ -16,7 +16,7 @@ set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Dlab.root=%root%"
 
 "%java%" %flags% -cp "%command%\target\lab-command.jar" brokerfromscratch.lab.UpToDate 2>nul
 if not errorlevel 1 goto start
-"%java%" -m jdk.compiler/com.sun.tools.javac.Main --release 17 -version >nul 2>nul
+"%java%" -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version >nul 2>nul
 if errorlevel 1 goto no_jdk
 if not "%root:;=%"=="%root%" goto semicolon
 set "classes=%root%\target\lab\build-%random%"

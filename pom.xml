@@ -75,7 +75,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- reproducible builds: the same sources give the same jars -->
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
@@ -724,10 +724,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>17</version>
+                  <version>25</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>3.8</version>
+                  <version>3.10</version>
                 </requireMavenVersion>
                 <requireUpperBoundDeps>
                   <excludes>

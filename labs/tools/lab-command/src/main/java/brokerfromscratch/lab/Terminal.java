@@ -1,7 +1,6 @@
 package brokerfromscratch.lab;
 
 import java.io.BufferedReader;
-import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -41,7 +40,7 @@ public final class Terminal {
     }
 
     public static Terminal ofThisProcess() {
-        var charset = charset();
+        var charset = System.out.charset();          // the default charset is UTF-8, whatever the terminal uses
         return new Terminal(new PrintStream(System.out, true, charset), charset);
     }
 
@@ -62,32 +61,8 @@ public final class Terminal {
         return new Terminal(out, in, StandardCharsets.UTF_8, true);
     }
 
-    /**
-     * Returns the terminal's encoding. JDK 19 and later have a property for it, and JDK 17 has one on Windows. Otherwise the
-     * encoding of the operating system is the best guess. The default charset cannot be used, because since JDK 18 it is always
-     * UTF-8.
-     */
-    private static Charset charset() {
-        for (var property : new String[] {"stdout.encoding", "sun.stdout.encoding", "native.encoding"}) {
-            var name = System.getProperty(property);
-            if (name != null && Charset.isSupported(name)) {
-                return Charset.forName(name);
-            }
-        }
-        return Charset.defaultCharset();
-    }
-
-    /** Since JDK 22 there is always a console, and a method that tells whether it is a terminal. */
     private static boolean isTerminal() {
-        var console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException olderJdk) {
-            return true;
-        }
+        return System.console() != null && System.console().isTerminal();
     }
 
     /** Returns false if the input is a pipe or a file. Java's console is also missing if only the output is redirected. */

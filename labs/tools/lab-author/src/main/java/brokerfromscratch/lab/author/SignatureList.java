@@ -77,7 +77,8 @@ final class SignatureList {
         try (var files = compiler.getStandardFileManager(problems, Locale.ROOT, StandardCharsets.UTF_8)) {
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, libraries.sources());
             var task = (JavacTask) compiler.getTask(null, files, problems, List.of("-proc:none", "-implicit:none", "-nowarn",
-                    "--release", "17", "-Xprefer:source", "-cp", libraries.classPath()), null, texts(starters));
+                    "--release", String.valueOf(Jdk.RELEASE), "-Xprefer:source", "-cp", libraries.classPath()), null,
+                texts(starters));
             var elements = task.analyze();
             requireNoErrors(problems, shownIn);
             var signatures = new SignatureList(task);

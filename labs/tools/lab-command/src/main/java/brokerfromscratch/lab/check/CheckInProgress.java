@@ -204,7 +204,7 @@ final class CheckInProgress {
         if (state != Thread.State.BLOCKED) {
             return "It was sleeping or waiting there and never woke up.";
         }
-        var waiting = ManagementFactory.getThreadMXBean().getThreadInfo(mainThread.getId());
+        var waiting = ManagementFactory.getThreadMXBean().getThreadInfo(mainThread.threadId());
         return "It waited there for a lock%s. Is the lock's owner waiting for this thread?".formatted(
             waiting == null || waiting.getLockOwnerName() == null ? ""
                 : " that is held by the thread \"" + waiting.getLockOwnerName() + "\"");

@@ -33,7 +33,8 @@ import javax.tools.StandardLocation;
  * first. Old class files are deleted before. A source beyond the {@link SourceLimits} gets a compile error.
  */
 public final class Compilation implements AutoCloseable {
-    private static final boolean IS_17 = Runtime.version().feature() == 17;
+    private static final List<String> OPTIONS = List.of("--release", String.valueOf(Jdk.RELEASE), "-proc:none", "-implicit:none",
+        "-g", "-parameters", "-nowarn", "-encoding", "UTF-8");
 
     private final JavaCompiler compiler;
     private final StandardJavaFileManager files;
@@ -121,7 +122,7 @@ public final class Compilation implements AutoCloseable {
             files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
             var problems = new DiagnosticCollector<JavaFileObject>();
-            var task = (JavacTask) compiler.getTask(Writer.nullWriter(), files, problems, options(), null, sources);
+            var task = (JavacTask) compiler.getTask(Writer.nullWriter(), files, problems, OPTIONS, null, sources);
             var outcome = new AtomicReference<Outcome>();
             return SourceLimits.parse(task, () -> outcome.set(compileParsed(task, problems, declared)))
                 .map(Compilation::refused).orElseGet(outcome::get);
@@ -152,16 +153,6 @@ public final class Compilation implements AutoCloseable {
     private static List<Diagnostic<? extends JavaFileObject>> errors(DiagnosticCollector<JavaFileObject> problems) {
         return problems.getDiagnostics().stream().filter(problem -> problem.getKind() == Diagnostic.Kind.ERROR)
             .<Diagnostic<? extends JavaFileObject>>map(problem -> problem).toList();
-    }
-
-    /** Java 17 on any JDK. */
-    private static List<String> options() {
-        var options = new ArrayList<>(List.of("-proc:none", "-implicit:none", "-g", "-parameters", "-nowarn", "-encoding",
-            "UTF-8"));
-        if (!IS_17) {
-            options.addAll(List.of("--release", "17"));
-        }
-        return options;
     }
 
     private static boolean isManifest(Path file) {

@@ -116,12 +116,9 @@ public final class CompileError {
         var javac = error.getMessage(Locale.ROOT).lines().map(String::strip).toList();
         var lines = new ArrayList<String>();
         var advice = StreamTypes.advice(String.join("\n", javac), sourceOf(error));
-        var newer = NewerJava.advice(error, valueOf(javac, "symbol:"), valueOf(javac, "location:"), sourceOf(error));
         if (advice.isPresent()) {
             lines.add(advice.get());
             javac.stream().limit(3).forEach(line -> lines.add("javac: " + PACKAGE.matcher(line).replaceAll("")));
-        } else if (newer.isPresent()) {
-            lines.add(newer.get());
         } else if (error.getCode() != null && error.getCode().startsWith("compiler.err.cant.resolve")) {
             lines.addAll(unknownName(javac, error));
         } else if ("compiler.err.unreachable.stmt".equals(error.getCode())) {

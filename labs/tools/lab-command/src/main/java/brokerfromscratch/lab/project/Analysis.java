@@ -30,9 +30,7 @@ public final class Analysis implements AutoCloseable {
     /** @param units by path. Their names are resolved, even if there is an error in a method */
     record Outcome(Map<String, CompilationUnitTree> units, Trees trees, Optional<CompileError> firstError) {}
 
-    /** Java 17 on any JDK, as for {@code lab check}. JDK 17 is faster without that option. */
-    private static final List<String> OPTIONS = Runtime.version().feature() == 17 ? List.of("-proc:none", "-nowarn")
-        : List.of("-proc:none", "-nowarn", "--release", "17");
+    private static final List<String> OPTIONS = List.of("--release", String.valueOf(Jdk.RELEASE), "-proc:none", "-nowarn");
 
     private final StandardJavaFileManager manager;
 

@@ -151,8 +151,8 @@ public abstract class BufferedProducer<V> extends MockProducer<String, V> {
     private static void join(Thread thread) {
         try {
             for (thread.join(100); thread.isAlive(); thread.join(100)) {
-                var info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
-                if (info != null && info.getLockOwnerId() == Thread.currentThread().getId()) {
+                var info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
+                if (info != null && info.getLockOwnerId() == Thread.currentThread().threadId()) {
                     throw new CheckFailure("the wait for the results", "an end", "a deadlock", "A callback runs in the "
                         + "producer's thread. It waits for a lock, and the thread that has this lock waits for the callback.");
                 }

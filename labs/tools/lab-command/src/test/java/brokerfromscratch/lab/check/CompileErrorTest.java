@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.tools.Diagnostic;
+import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A compiler error")
-class NewerJavaTest {
+class CompileErrorTest {
     @AutoClose
     private static final Compilation COMPILATION = new Compilation();
 
@@ -22,16 +24,16 @@ class NewerJavaTest {
     private Path folder;
 
     @ParameterizedTest
-    @DisplayName("names Java 17 if the code needs a newer one")
+    @DisplayName("is not reported for what Java 25 allows")
     @ValueSource(strings = {"list.getLast()", "Math.clamp(1, 2, 3)", "new LinkedHashSet<>(list).getFirst()",
         "List.of(list).forEach(List::reversed)", "SequencedMap<String, String> map", "IO.println(1)", "list.forEach(_ -> {})",
         "switch (any) { case String text -> {} default -> {} }", "if (any instanceof Box(int size)) {}"})
-    void newer(String statement) throws IOException {
-        assertThat(errorOf(statement)).contains("the labs use Java 17").doesNotContain("misspelled");
+    void java25(String statement) throws IOException {
+        assertThat(compile(statement)).isEmpty();
     }
 
     @ParameterizedTest
-    @DisplayName("suggests a misspelling if no Java has that name")
+    @DisplayName("suggests a misspelling if a name is unknown")
     @ValueSource(strings = {"list.getLats()", "new Box(1).getLast()", "var size = list.size"})
     void misspelled(String statement) throws IOException {
         assertThat(errorOf(statement)).contains("misspelled");
@@ -51,10 +53,13 @@ class NewerJavaTest {
     }
 
     private String errorOf(String statement) throws IOException {
+        return String.join("\n", CompileError.show(compile(statement), folder));
+    }
+
+    private List<Diagnostic<? extends JavaFileObject>> compile(String statement) throws IOException {
         var sources = Files.createDirectory(folder.resolve("sources"));
         Files.writeString(sources.resolve("Box.java"),
             "import java.util.*; record Box(int size) { void use(List<String> list, Object any) { " + statement + "; } }");
-        var errors = COMPILATION.compile(List.of(sources), List.of(), folder.resolve("classes"));
-        return String.join("\n", CompileError.show(errors, folder));
+        return COMPILATION.compile(List.of(sources), List.of(), folder.resolve("classes"));
     }
 }
