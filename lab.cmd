@@ -38,7 +38,7 @@ echo lab: Java cannot work in a folder with a semicolon in its path. Rename or m
 exit /b 1
 
 :no_jdk
-echo lab: a JDK 17 or newer is needed, with a compiler. The answer of "%java%" -version is: 1>&2
+echo lab: a JDK 25 or newer is needed, with a compiler. The answer of "%java%" -version is: 1>&2
 "%java%" -version
 echo Install Eclipse Temurin 25 from adoptium.net, and let its installer set PATH and JAVA_HOME. Then open a new terminal. 1>&2
 exit /b 1

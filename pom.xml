@@ -90,7 +90,8 @@
     <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Duser.language= -Duser.region=</test.jvm.options>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.version>3.6.1</surefire.version>
-    <!-- the published project of a learner gets these two versions, too -->
+    <!-- the published project of a learner gets these three versions, too -->
+    <enforcer.plugin.version>3.6.2</enforcer.plugin.version>
     <compiler.plugin.version>3.14.1</compiler.plugin.version>
     <shade.plugin.version>3.6.2</shade.plugin.version>
     <kafka.version>4.4.0</kafka.version>
@@ -715,7 +716,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>${enforcer.plugin.version}</version>
         <executions>
           <execution>
             <goals>
@@ -725,9 +726,11 @@
               <rules>
                 <requireJavaVersion>
                   <version>25</version>
+                  <message>Maven runs on Java ${java.version}. Install a JDK, 25 or newer, such as Eclipse Temurin 25 from adoptium.net, and set JAVA_HOME to its folder.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>3.10</version>
+                  <message>This is Maven ${maven.version}. Download Maven 3.10 or newer from maven.apache.org, and put its bin folder first on the PATH.</message>
                 </requireMavenVersion>
                 <requireUpperBoundDeps>
                   <excludes>

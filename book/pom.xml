@@ -211,10 +211,9 @@
                 <!-- a short life: half the time of the default -->
                 <argument>@../.mvn/jvm.config</argument>
                 <argument>-Djruby.jit.threshold=3000</argument>
-                <!-- JRuby uses it, and JDK 24 and later would warn -->
+                <!-- JRuby uses it, and Java would warn -->
                 <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
                 <argument>-Djava.awt.headless=true</argument>
-                <argument>-Dfile.encoding=UTF-8</argument>
                 <argument>-Dbook.javadoc=${book.javadoc}</argument>
                 <argument>-Dbook.drafts=${book.drafts}</argument>
                 <argument>-classpath</argument>
@@ -275,7 +274,6 @@
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-Djava.awt.headless=true</argument>
-                    <argument>-Dfile.encoding=UTF-8</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>brokerfromscratch.book.Paper</argument>
@@ -316,7 +314,6 @@
                   <arguments>
                     <argument>@../.mvn/jvm.config</argument>
                     <argument>-Djava.awt.headless=true</argument>
-                    <argument>-Dfile.encoding=UTF-8</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>brokerfromscratch.book.Epub</argument>

@@ -49,10 +49,9 @@
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>@../.mvn/jvm.config</argument>
-                <!-- JRuby uses it, and JDK 24 and later would warn -->
+                <!-- JRuby uses it, and Java would warn -->
                 <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
                 <argument>-Djava.awt.headless=true</argument>
-                <argument>-Dfile.encoding=UTF-8</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>brokerfromscratch.book.Decks</argument>

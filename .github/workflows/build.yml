@@ -21,19 +21,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {jdk: 17, goals: verify}
-          - {jdk: 25, goals: verify}
-          - {jdk: 17, goals: verify -Plong}
+        goals: [verify, verify -Plong]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: ${{ matrix.jdk }}
-          cache: maven
+      - uses: ./.github/actions/tools
       # The image's Chromium is only unpacked, so AppArmor denies it a sandbox. Without it, the tests use Google Chrome.
       - run: sudo rm -f /usr/bin/chromium /usr/bin/chromium-browser
       # For the sandbox of `lab grade`, which only the long command tests. Ubuntu's AppArmor would deny it a network of its own.
@@ -56,7 +49,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [macos-latest, windows-latest]
-        jdk: [17, 25]
+        jdk: [25]
         # Homebrew's Maven brings the newest JDK. Raise this number with each release of Java, and then those in
         # DoctorCommand.java and README.md.
         include:
@@ -65,11 +58,9 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/tools
         with:
-          distribution: temurin
-          java-version: ${{ matrix.jdk }}
-          cache: maven
+          jdk: ${{ matrix.jdk }}
       # On Windows, the default shell is PowerShell 7.
       - run: ./lab demo
       - run: mvn -B -ntp verify
@@ -95,11 +86,7 @@ jobs:
       COMPOSE_PROFILES: registry
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - name: Build the jars, and download Kafka's tools
         run: |
           ./lab kafka --yes topics --version
@@ -140,11 +127,7 @@ jobs:
       url: ${{ steps.pages.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: mvn -B -ntp -Pplayground -Djavadoc -Dlab.jars -pl book -am package
       - uses: actions/upload-pages-artifact@v5
         with:
@@ -161,11 +144,7 @@ jobs:
       contents: write
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - name: Remove SNAPSHOT from the version, which must be that of the tag
         shell: bash
         run: |

@@ -1,7 +1,7 @@
 # mvn package
 # docker build -t shipping:1 .
 
-# Any image with Java 17 or newer on its path, and with libstdc++, which RocksDB needs.
+# Any image with Java 25 or newer on its path, and with libstdc++, which RocksDB needs.
 ARG BASE_IMAGE=eclipse-temurin:25-jre
 FROM ${BASE_IMAGE}
 WORKDIR /opt/shipping
@@ -14,7 +14,7 @@ ENV MALLOC_ARENA_MAX=2
 USER 10001:10001
 
 # No shell in between: Java is process 1, so SIGTERM reaches its shutdown hook.
-# Without native access, Java 25 warns about RocksDB. An OutOfMemoryError would end only one thread, perhaps unnoticed.
+# Without native access, Java warns about RocksDB. An OutOfMemoryError would end only one thread, perhaps unnoticed.
 # A core dump would write all of the process's memory to disk.
 # A replaced broker has a new address, and Java would keep the old one for 30 seconds.
 ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "-XX:+ExitOnOutOfMemoryError", "-XX:-CreateCoredumpOnCrash", \

@@ -8,8 +8,7 @@ ARG JDK_IMAGE=eclipse-temurin:25
 ARG BASE_IMAGE=debian:bookworm-slim
 
 FROM ${JDK_IMAGE} AS java
-# before JDK 22, jdk.crypto.ec has the elliptic curves of TLS
-ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.crypto.ec,jdk.management,jdk.unsupported
+ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.management,jdk.unsupported
 # java.desktop has java.beans, without which the exporter cannot read its rules
 ARG FOR_EXPORTER=java.desktop,java.instrument,jdk.httpserver
 # jlink needs a new folder, and Temurin's own JDK is in /opt/java

@@ -53,6 +53,29 @@
     <finalName>sink</finalName>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>Maven runs on Java ${java.version}. Install a JDK, 25 or newer, such as Eclipse Temurin 25 from adoptium.net, and set JAVA_HOME to its folder.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>This is Maven ${maven.version}. Download Maven 3.10 or newer from maven.apache.org, and put its bin folder first on the PATH.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>
       </plugin>
@@ -82,7 +105,7 @@
               <classpathPrefix>lib</classpathPrefix>
             </manifest>
             <manifestEntries>
-              <!-- or Java 25 warns about the driver's native clock -->
+              <!-- or Java warns about the driver's native clock -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

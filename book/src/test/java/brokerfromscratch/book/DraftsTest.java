@@ -58,7 +58,7 @@ class DraftsTest {
 
     private String firstReport() throws IOException {
         var generator = new ProcessBuilder(Processes.java("-Dbook.drafts=true", "-Djava.awt.headless=true",
-            "-Dfile.encoding=UTF-8", "-cp", System.getProperty("java.class.path"), Site.class.getName(), root.toString(),
+            "-cp", System.getProperty("java.class.path"), Site.class.getName(), root.toString(),
             root.resolve("target").toString())).redirectErrorStream(true).start();
         try {
             return generator.inputReader(StandardCharsets.UTF_8).lines().peek(System.out::println)

@@ -147,7 +147,7 @@ final class SandboxRepository {
 
     /** Starts one {@code lab} command as the script does. */
     RunningCommand startLab(List<String> arguments) throws IOException {
-        var command = Processes.java("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Duser.language=en",
+        var command = Processes.java("-Dstdout.encoding=UTF-8", "-Duser.language=en",
             "-Dlab.root=" + root, "-jar", root.resolve("labs/tools/lab-command/target/lab-command.jar").toString());
         command.addAll(arguments);
         return start(command);

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
@@ -137,13 +140,13 @@ final class BrokerLoader extends ClassLoader {
     }
 
     @Override
-    @SuppressWarnings("deprecation")                    // URL.of needs Java 20
     public URL getResource(String path) {
         var jar = jarWith(path);
         try {
-            return jar == null ? getParent().getResource(path) : new URL("mini-broker", "", -1, "/" + path, new Entry(jar, path));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return jar == null ? getParent().getResource(path)
+                : URL.of(new URI("mini-broker", null, "/" + path, null), new Entry(jar, path));
+        } catch (MalformedURLException | URISyntaxException e) {
+            throw new IllegalStateException("broken invariant: every path makes a URL, but not " + path, e);
         }
     }
 

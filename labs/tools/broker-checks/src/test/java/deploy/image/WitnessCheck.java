@@ -42,7 +42,7 @@ class WitnessCheck {
     }
 
     @Test
-    @DisplayName("the witness is in the folder of its package, or JDK 22 and later would not run it from its source")
+    @DisplayName("the witness is in the folder of its package, or Java would not run it from its source")
     void folder() {
         assertThat(Path.of("../../../mini-broker", Witness.class.getName().replace('.', '/') + ".java")).exists();
     }

@@ -80,6 +80,7 @@ public final class Build {
     }
 
     private void build(String... goal) throws IOException {
+        Maven.requireSupportedVersion();
         var maven = new Maven(root, "build");
         var isFirst = !Files.exists(maven.log()) && !Files.exists(new Repository(root).bundledRepository());
         if (isFirst) {

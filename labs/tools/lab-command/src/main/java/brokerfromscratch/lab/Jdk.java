@@ -12,7 +12,7 @@ import javax.tools.ToolProvider;
  * build, because many commands work without one in a folder that is already built.
  */
 public final class Jdk {
-    /** Learners' code is compiled for this Java on any JDK, as in the pom, so that Maven and their instructor can build it, too. */
+    /** Learners' code is compiled for this Java on any JDK, so that Maven and their instructor can build it, too. */
     public static final int RELEASE = 25;
     public static final String ADVICE = "Install a JDK, such as Temurin 25 from adoptium.net, and set JAVA_HOME to its folder.";
 

@@ -50,9 +50,11 @@ class LabScriptTest {
 
     @Test
     @Tag("long")
-    @DisplayName("builds with a program that needs no library")
+    @DisplayName("builds with a program that needs no library, and refuses an old Maven before it runs a goal")
     void build() throws Exception {
-        assertThat(said(freshClone() + " list; echo $?")).contains("Install Maven 3.8 or newer").endsWith("\n1\n");
+        assertThat(said(freshClone() + " list; echo $?")).startsWith("lab: Maven 3.9.11 was found; 3.10 or newer is needed.")
+            .contains("maven.apache.org").endsWith("\n1\n");
+        assertThat(folder.resolve("project/target/lab/build.log")).doesNotExist();
     }
 
     @Test
@@ -81,10 +83,10 @@ class LabScriptTest {
     }
 
     @Test
-    @DisplayName("says which Java it has found if that cannot compile for Java 17")
+    @DisplayName("says which Java it has found if that cannot compile for Java 25")
     void noJdk() throws Exception {
-        assertThat(saidWithJava("11.0.2")).startsWith("lab: Java 11.0.2 was found (").contains("17 or newer is needed");
-        assertThat(saidWithJava("21-ea")).startsWith("lab: There is no compiler in Java 21-ea").contains("a JDK is needed");
+        assertThat(saidWithJava("21.0.2")).startsWith("lab: Java 21.0.2 was found (").contains("25 or newer is needed");
+        assertThat(saidWithJava("26-ea")).startsWith("lab: There is no compiler in Java 26-ea").contains("a JDK is needed");
     }
 
     private String saidWithJava(String version) throws Exception {
@@ -94,7 +96,7 @@ class LabScriptTest {
 
     /** Returns the script of a project in which nothing is built. Its Maven is too old for a build. */
     private Path freshClone() throws IOException {
-        write(folder.resolve("bin/mvn"), "echo '[ERROR] Detected Maven Version: 3.6.3'; exit 1");
+        write(folder.resolve("bin/mvn"), "echo 'Apache Maven 3.9.11 (3e54c93)'");
         for (var part : List.of("labs/tools/lab-command/src", "labs/tools/lab-command/COMMANDS.md", "mini-broker/cluster/src")) {
             var link = project().resolve(part);
             Files.createDirectories(link.getParent());

@@ -20,7 +20,7 @@ public final class ConnectProcess implements AutoCloseable {
     private static final int POLL_MS = 200;
     private static final int LINES_SHOWN = 12;
     private static final List<String> OPTIONS = List.of("-Xmx384m", "-Duser.language=", "-Duser.region=",
-        "-Dfile.encoding=UTF-8", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+        "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
         "-Dorg.slf4j.simpleLogger.showDateTime=true", "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
 
     private final String name;

@@ -29,9 +29,24 @@ public record Maven(Path root, String job) {
     private static final Pattern MANUAL = Pattern.compile("] \\[Help \\d|[Rr]e-run Maven|please read|resume the build| -rf :");
     private static final Pattern DAMAGED = Pattern.compile("(?:Non-parseable POM|error reading) (.+?\\.(?:pom|jar))[:;]");
     private static final Pattern JAVA_VERSION = Pattern.compile("Java version: (?:1\\.)?(\\d+)");
+    /** Versions before 3.10, which is what the pom requires. */
+    private static final Pattern TOO_OLD = Pattern.compile("Apache Maven ((?:2\\.\\d+|3\\.\\d)\\b\\S*)");
     private static final String HOW_TO_GET_MAVEN = """
-        Install Maven 3.8 or newer: with your system's packages (Debian, Ubuntu, Fedora, Homebrew: maven), or from
-        maven.apache.org; then add its bin folder to the PATH. After that, open a new terminal.""";
+        Install Maven 3.10 or newer: download it from maven.apache.org, and put its bin folder first on the PATH.
+        Your system's package may be older. Then open a new terminal, and check with: mvn --version""";
+    private static final String NO_MAVEN = "No Maven was found: there is no mvn on the PATH.\n" + HOW_TO_GET_MAVEN;
+
+    /**
+     * Checks Maven before a build downloads anything. The pom's own check comes later, because it needs a plugin.
+     *
+     * @throws BrokerFailure if Maven is missing or too old
+     */
+    public static void requireSupportedVersion() {
+        var tooOld = TOO_OLD.matcher(about().orElseThrow(() -> new BrokerFailure(NO_MAVEN)));
+        if (tooOld.find()) {
+            throw new BrokerFailure("Maven " + tooOld.group(1) + " was found; 3.10 or newer is needed.\n" + HOW_TO_GET_MAVEN);
+        }
+    }
 
     public Path log() {
         return root.resolve("target/lab/" + job + ".log");
@@ -75,11 +90,12 @@ public record Maven(Path root, String job) {
     }
 
     /**
-     * We give Maven our own Java, but a mavenrc file can set JAVA_HOME again. A Java before 17 then rejects the option in
-     * {@code .mvn/jvm.config}, and Maven's script rejects one that was removed.
+     * We give Maven our own Java, but a mavenrc file can set JAVA_HOME again. The pom then rejects an older Java, a very old one
+     * rejects the option in {@code .mvn/jvm.config}, and Maven's script rejects one that was removed.
      */
     private static boolean hasWrongJava(String output) {
-        return hasAny(output, "Unrecognized option: --enable-native-access", "JAVA_HOME environment variable is not defined");
+        return hasAny(output, "RequireJavaVersion", "Unrecognized option: --enable-native-access",
+            "JAVA_HOME environment variable is not defined");
     }
 
     /**
@@ -87,9 +103,13 @@ public record Maven(Path root, String job) {
      * Homebrew's Maven uses its own JDK unless JAVA_HOME is set.
      */
     public static Optional<Integer> ownJava() {
+        return about().flatMap(about -> JAVA_VERSION.matcher(about).results().findFirst())
+            .map(found -> Integer.valueOf(found.group(1)));
+    }
+
+    private static Optional<String> about() {
         try {
-            var about = Processes.run(command("--version")).output();
-            return JAVA_VERSION.matcher(about).results().findFirst().map(found -> Integer.valueOf(found.group(1)));
+            return Optional.of(Processes.run(command("--version")).output());
         } catch (IOException noMaven) {
             return Optional.empty();
         }
@@ -114,7 +134,7 @@ public record Maven(Path root, String job) {
             maven.getOutputStream().close();
             return maven;
         } catch (IOException e) {
-            throw new BrokerFailure("No Maven was found: there is no mvn on the PATH.\n" + HOW_TO_GET_MAVEN);
+            throw new BrokerFailure(NO_MAVEN);
         }
     }
 
@@ -149,8 +169,7 @@ public record Maven(Path root, String job) {
                 A download failed. Check your network, log in if it asks for that, and check the proxy or mirror in
                 ~/.m2/settings.xml. Then repeat the command.""";
         }
-        return !hasAny(output, "[INFO]", "[ERROR]") || hasAny(output, "Detected Maven Version", "requires Maven version")
-            ? HOW_TO_GET_MAVEN : "";
+        return hasAny(output, "[INFO]", "[ERROR]") ? "" : HOW_TO_GET_MAVEN;
     }
 
     private static boolean hasAny(String output, String... parts) {

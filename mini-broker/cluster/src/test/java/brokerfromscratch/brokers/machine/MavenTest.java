@@ -19,7 +19,6 @@ class MavenTest {
         Checksum validation: no checksums available     | remove --strict-checksums
         Non-parseable POM /my m2/x-1.pom: Expected root | repeat the command: /my m2/x-1.pom
         error reading /m2/x-1.jar; zip END not found    | repeat the command: /m2/x-1.jar
-        Detected Maven Version: 3.6.3 is not allowed    | Install Maven 3.8
         """)
     @DisplayName("has its error, and what to do")
     void advice(String error, String advice) {

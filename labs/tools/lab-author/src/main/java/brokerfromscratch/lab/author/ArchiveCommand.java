@@ -61,7 +61,6 @@ public final class ArchiveCommand implements AuthorTool {
         bundled.addOurJars();
         terminal.say("== Downloading what Maven and an IDE need for the labs");
         bundled.addLibrariesAndPlugins(work);
-        bundled.addJarOfOlderMaven(work);
         terminal.say("== Adding the book, the Javadoc and the slides");
         for (var pages : PAGES) {
             copy.add(copy.from().root().resolve(pages));

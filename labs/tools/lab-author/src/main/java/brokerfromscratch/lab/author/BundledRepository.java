@@ -42,14 +42,6 @@ record BundledRepository(Repository course) {
         }
     }
 
-    /** Maven 3.8 adds this jar to plugins, and 3.9 does not download it. Maker and learner may have different versions. */
-    void addJarOfOlderMaven(Path work) throws IOException {
-        new Maven(course.root(), "libraries").run("add plexus-utils", "-N",
-            "dependency:copy", "-Dartifact=org.codehaus.plexus:plexus-utils:1.1", "-DoutputDirectory=" + work,
-            "deploy:deploy-file", "-Dfile=" + work.resolve("plexus-utils-1.1.jar"), "-Durl=file:" + folder(),
-            "-DgroupId=org.codehaus.plexus", "-DartifactId=plexus-utils", "-Dversion=1.1", "-Dpackaging=jar");
-    }
-
     /** Only a local repository that is not split can serve as a remote one. */
     private void maven(Path downloads, String... arguments) throws IOException {
         var options = Stream.of("-f", "labs", "-Dmaven.repo.local=" + downloads, "-Daether.enhancedLocalRepository.split=false");

@@ -43,10 +43,9 @@ import picocli.CommandLine.Command;
     "It explains how to fix any problems.",
     "It works offline and doesn't change your code or progress. The exit code is 1 if the labs can't run."})
 public final class DoctorCommand implements Callable<Integer> {
-    /** The README and the workflow name it, too. All other texts say "17 or newer". */
+    /** The README and the workflow name it, too. All other texts say "25 or newer". */
     static final int NEWEST_TESTED_JAVA = 27;
-    private static final int OLDEST_JAVA = 17;
-    private static final String TESTED_JAVAS = OLDEST_JAVA + " to " + NEWEST_TESTED_JAVA;
+    private static final String TESTED_JAVAS = Jdk.RELEASE + " to " + NEWEST_TESTED_JAVA;
     private static final String ACTIVE_PROXY =
         "/settings/proxies/proxy[normalize-space(host) and translate(normalize-space(active), 'FALSE', 'false') != 'false']";
 
@@ -96,9 +95,6 @@ public final class DoctorCommand implements Callable<Integer> {
 
     static Finding java(int feature) {
         var found = "version %d, %s".formatted(feature, System.getProperty("java.home"));
-        if (feature < OLDEST_JAVA) {
-            return new Finding(Level.FAIL, "Java", found, Jdk.ADVICE);
-        }
         if (!Jdk.hasCompiler()) {
             return new Finding(Level.FAIL, "Java", found + ", is a JRE without a compiler", Jdk.ADVICE);
         }
@@ -109,7 +105,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** Returns a warning if the command {@code mvn} uses a Java that is not tested. */
     static Optional<Finding> javaOfMaven(int feature) {
-        if (feature >= OLDEST_JAVA && feature <= NEWEST_TESTED_JAVA) {
+        if (feature >= Jdk.RELEASE && feature <= NEWEST_TESTED_JAVA) {
             return Optional.empty();
         }
         return Optional.of(new Finding(Level.WARN, "mvn",

@@ -6,7 +6,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -55,7 +54,7 @@ final class PlaygroundRunner {
 
     /** A broker logs an exception of a request's handler, and goes on. If the reader's code threw it, they need to know. */
     private PrintStream watchingForExceptions() {
-        return new PrintStream(terminal, true, Charset.forName(System.getProperty("native.encoding"))) {
+        return new PrintStream(terminal, true, terminal.charset()) {
             @Override
             public void println(Object value) {             // printStackTrace begins with this call
                 if (value instanceof Throwable thrown && readersFrame(cause(thrown).getStackTrace()).isPresent()) {

@@ -206,7 +206,7 @@ final class Readme {
 
     private void howToRun(String lab) {
         page.paragraph("### Build and run it");
-        page.paragraph("You need JDK 17 or newer and Maven.");
+        page.paragraph("You need JDK 25 or newer and Maven 3.10 or newer.");
         page.paragraph("```\nmvn -q package\njava -jar target/my-broker.jar config/one.properties\n```");
         page.paragraph("That file sets the address that clients connect to.%s", lab.compareTo("36") < 0 ? ""
             : " For a cluster, start it three times, with `config/node-1.properties` and its two siblings."

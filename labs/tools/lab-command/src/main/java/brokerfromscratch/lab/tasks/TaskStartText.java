@@ -50,7 +50,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
 
     /** @param typedOrNull null if the command already had {@code --ours} */
     String refusalToLeaveError(Analysis.CompileError error, String typedOrNull) {
-        var lines = new ArrayList<>(List.of("nothing has changed, because your project still wouldn't compile for Java 17:"));
+        var lines = new ArrayList<>(List.of("nothing has changed, because your project still wouldn't compile:"));
         lines.add("  %s at: %s".formatted(StarterFiles.simple(error.place().path()), error.place().text()));
         error.message().lines().forEach(line -> lines.add("    " + line));
         lines.add("Fix that line, and run this command again.");

@@ -28,10 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The doctor")
 class DoctorTest {
     @Test
-    @DisplayName("needs Java 17, and warns of a version that nobody has tested")
+    @DisplayName("warns of a version of Java that nobody has tested")
     void java() {
-        assertThat(DoctorCommand.java(11).level()).isEqualTo(Level.FAIL);
-        assertThat(DoctorCommand.java(17).level()).isEqualTo(Level.OK);
+        assertThat(DoctorCommand.java(25).level()).isEqualTo(Level.OK);
         assertThat(DoctorCommand.java(99).level()).isEqualTo(Level.WARN);
     }
 
@@ -39,14 +38,15 @@ class DoctorTest {
     @DisplayName("agrees with the README and the workflow on the newest tested Java")
     void newestJava() throws IOException {
         var newest = DoctorCommand.NEWEST_TESTED_JAVA;
-        assertThat(Files.readString(Path.of("../../../README.md"))).contains("17 to " + newest);
+        assertThat(Files.readString(Path.of("../../../README.md"))).contains("25 to " + newest);
         assertThat(Files.readString(Path.of("../../../.github/workflows/build.yml"))).contains("jdk: " + newest + "}");
     }
 
     @Test
-    @DisplayName("warns if mvn has a newer Java of its own")
+    @DisplayName("warns if mvn has an older or newer Java of its own")
     void javaOfMaven() {
         assertThat(DoctorCommand.javaOfMaven(27)).isEmpty();
+        assertThat(DoctorCommand.javaOfMaven(21)).isPresent();
         assertThat(DoctorCommand.javaOfMaven(99).orElseThrow().help()).contains("JAVA_HOME", "Homebrew");
     }
 

@@ -32,8 +32,7 @@ public final class Warnings extends PrintStream {
     private final ThreadLocal<String> held = new ThreadLocal<>();                   // the line that a thread is logging
 
     private Warnings(PrintStream terminal) {
-        // From JDK 18 on, the default charset is UTF-8 whatever the terminal uses.
-        super(terminal, true, Charset.forName(System.getProperty("stderr.encoding", Charset.defaultCharset().name())));
+        super(terminal, true, Charset.forName(System.getProperty("stderr.encoding")));
     }
 
     /** Begins to hold warnings back, and to report stopped brokers. JShell calls this before any class has a logger. */
