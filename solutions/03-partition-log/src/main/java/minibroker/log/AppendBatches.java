@@ -159,13 +159,14 @@ final class AppendBatches {
     /** Asks the derived states about each batch. They do not know the batches before it in the same append yet. */
     Optional<AppendResult> admit(DerivedStates states, AppendOrigin origin) {
         for (int i = 0; i < headers.size(); i++) {
-            var decision = states.admit(headers.get(i), origin);
-            if (decision instanceof AppendDecision.Duplicate duplicate) {
-                return Optional.of(new AppendResult.Duplicate(
-                        duplicate.baseOffset(), duplicate.endOffset(), duplicate.logAppendTimeMs()));
-            }
-            if (decision instanceof AppendDecision.Refused refused) {
-                return refuse(refused.error(), refused.message());
+            switch (states.admit(headers.get(i), origin)) {
+                case AppendDecision.Accepted _ -> {}
+                case AppendDecision.Duplicate(var baseOffset, var endOffset, var logAppendTimeMs) -> {
+                    return Optional.of(new AppendResult.Duplicate(baseOffset, endOffset, logAppendTimeMs));
+                }
+                case AppendDecision.Refused(var error, var message) -> {
+                    return refuse(error, message);
+                }
             }
         }
         return ACCEPTED;

@@ -157,17 +157,18 @@ public final class LeaderAppend {
     /** Handles the result of the log: the batch was rejected, was there already, or was written. */
     // tag::settle[]
     private void settle(Attempt attempt, PartitionLog log, AppendResult result) {
-        if (result instanceof AppendResult.Refused refused) {
-            attempt.then().accept(AppendOutcome.of(refused.error(), refused.message()).withLogStart(logStart(log)));
-        } else if (result instanceof AppendResult.Duplicate known) {
-            attempt.whenWritten().accept(known.baseOffset());
-            acknowledge(attempt, known.endOffset(),
-                    AppendOutcome.appended(known.baseOffset(), known.logAppendTimeMs(), logStart(log)));
-        } else if (result instanceof AppendResult.Appended appended) {
-            attempt.whenWritten().accept(appended.baseOffset());
-            partitions.advance(log);                                    // commits what enough replicas have
-            acknowledge(attempt, appended.endOffset(),
-                    AppendOutcome.appended(appended.baseOffset(), appended.logAppendTimeMs(), logStart(log)));
+        switch (result) {
+            case AppendResult.Refused(var error, var message) ->
+                attempt.then().accept(AppendOutcome.of(error, message).withLogStart(logStart(log)));
+            case AppendResult.Duplicate(var baseOffset, var endOffset, var appendTimeMs) -> {
+                attempt.whenWritten().accept(baseOffset);
+                acknowledge(attempt, endOffset, AppendOutcome.appended(baseOffset, appendTimeMs, logStart(log)));
+            }
+            case AppendResult.Appended(var baseOffset, var endOffset, var appendTimeMs) -> {
+                attempt.whenWritten().accept(baseOffset);
+                partitions.advance(log);                                // commits what enough replicas have
+                acknowledge(attempt, endOffset, AppendOutcome.appended(baseOffset, appendTimeMs, logStart(log)));
+            }
         }
     }
     // end::settle[]

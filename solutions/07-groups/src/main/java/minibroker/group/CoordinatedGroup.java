@@ -254,16 +254,23 @@ public final class CoordinatedGroup {
     // ---- effects ----
 
     private void perform(List<GroupEffect> effects) {
-        for (int i = 0; i < effects.size(); i++) {
-            if (effects.get(i) instanceof Save save) {
-                var afterwards = new ArrayList<>(effects.subList(i + 1, effects.size()));
-                afterSave = afterwards;
-                store.save(groupId, save.group(), error -> stored(error, afterwards));
-                break;
-            }
-            answer((Answer) effects.get(i));
-        }
+        performUpToSave(effects);
         scheduleTick();
+    }
+
+    /** The effects after a {@link Save} wait until the group is stored. */
+    private void performUpToSave(List<GroupEffect> effects) {
+        for (int i = 0; i < effects.size(); i++) {
+            switch (effects.get(i)) {
+                case Answer answer -> answer(answer);
+                case Save save -> {
+                    var afterwards = new ArrayList<>(effects.subList(i + 1, effects.size()));
+                    afterSave = afterwards;
+                    store.save(groupId, save.group(), error -> stored(error, afterwards));
+                    return;
+                }
+            }
+        }
     }
 
     private void stored(Errors error, List<GroupEffect> afterwards) {

@@ -351,21 +351,22 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         if (parsed.groupId() == null || record.key().remaining() > MAX_KEY_BYTES) {
             return true;
         }
-        if (parsed instanceof OffsetCommit commit) {
-            return commit.partition().topic() == null;
-        }
-        var group = ((GroupState) parsed).value();                                // misplaced members can't be read at all
-        return group != null && group.members().isEmpty() && record.value().remaining() > MAX_EMPTY_GROUP_BYTES;
+        return switch (parsed) {
+            case OffsetCommit commit -> commit.partition().topic() == null;
+            case GroupState(_, var group, _) ->                                   // misplaced members can't be read at all
+                group != null && group.members().isEmpty() && record.value().remaining() > MAX_EMPTY_GROUP_BYTES;
+        };
     }
 
     /** Applies a record of the log. One that belongs to a transaction is applied when that is committed. */
     public void replay(CoordinatorRecord record) {
         var groupId = record.groupId();
-        if (record instanceof OffsetCommit commit) {
-            unreplicated.add(groupId, commit.partition(), offsets(groupId).get(commit.partition()));
-            committed.replay(commit);
-        } else {
-            stored.replay((GroupState) record);
+        switch (record) {
+            case OffsetCommit commit -> {
+                unreplicated.add(groupId, commit.partition(), offsets(groupId).get(commit.partition()));
+                committed.replay(commit);
+            }
+            case GroupState state -> stored.replay(state);
         }
         groupIds.add(groupId);
         if (offsets(groupId).isEmpty() && stored.metadata(groupId) == GroupMetadata.NEW) {

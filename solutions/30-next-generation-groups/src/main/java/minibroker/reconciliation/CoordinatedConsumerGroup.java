@@ -18,6 +18,8 @@ import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.GroupRecord.AssignmentOf;
 import minibroker.reconciliation.GroupRecord.GroupEpoch;
 import minibroker.reconciliation.GroupRecord.MemberOf;
+import minibroker.reconciliation.GroupRecord.TargetEpoch;
+import minibroker.reconciliation.GroupRecord.TargetOf;
 import minibroker.reconciliation.GroupRecord.TopicsOf;
 import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
@@ -84,23 +86,23 @@ final class CoordinatedConsumerGroup implements Group {
     void replay(GroupRecord record, long timestampMs) {
         var before = group;
         group = group.with(record);
-        if (record instanceof GroupEpoch) {
-            epochBeganMs = timestampMs;
-        }
-        if (record instanceof MemberOf member) {
-            committed.remove(member.memberId());
-        }
-        if (record instanceof AssignmentOf changed && !before.current(changed.memberId()).equals(changed.value())) {
-            committed.remove(changed.memberId());
-            steps.cancel(changed.memberId());
-        } else if (record instanceof MemberOf member && member.value() == null) {
-            sessions.cancel(member.memberId());
-            behind.remove(member.memberId());
-        } else if (record instanceof MemberOf member && !member.value().isClassic()
-                && before.hasClassicMember(member.memberId())) {
-            steps.cancel(member.memberId());
-        } else if (record instanceof TopicsOf resolved) {
-            checkedRegexes.remove(resolved.regex());
+        switch (record) {
+            case GroupEpoch _ -> epochBeganMs = timestampMs;
+            case MemberOf(var memberId, var member) -> {
+                committed.remove(memberId);
+                if (member == null) {
+                    sessions.cancel(memberId);
+                    behind.remove(memberId);
+                } else if (!member.isClassic() && before.hasClassicMember(memberId)) {
+                    steps.cancel(memberId);
+                }
+            }
+            case AssignmentOf(var memberId, var assignment) when !before.current(memberId).equals(assignment) -> {
+                committed.remove(memberId);
+                steps.cancel(memberId);
+            }
+            case TopicsOf(var regex, _) -> checkedRegexes.remove(regex);
+            case AssignmentOf _, TargetEpoch _, TargetOf _ -> {}
         }
     }
 

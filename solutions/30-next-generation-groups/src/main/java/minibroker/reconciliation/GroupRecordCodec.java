@@ -103,16 +103,14 @@ final class GroupRecordCodec {
     // ---- writing ----
 
     static byte[] key(String groupId, GroupRecord record) {
-        if (record instanceof MemberOf member) {
-            return key(MEMBER, groupId, member.memberId());
-        } else if (record instanceof TargetOf target) {
-            return key(TARGET, groupId, target.memberId());
-        } else if (record instanceof AssignmentOf assignment) {
-            return key(ASSIGNMENT, groupId, assignment.memberId());
-        } else if (record instanceof TopicsOf topics) {
-            return key(REGEX, groupId, topics.regex());
-        }
-        return key(record instanceof GroupEpoch ? GROUP_EPOCH : TARGET_EPOCH, groupId);
+        return switch (record) {
+            case GroupEpoch _ -> key(GROUP_EPOCH, groupId);
+            case MemberOf(var memberId, _) -> key(MEMBER, groupId, memberId);
+            case TargetEpoch _ -> key(TARGET_EPOCH, groupId);
+            case TargetOf(var memberId, _) -> key(TARGET, groupId, memberId);
+            case AssignmentOf(var memberId, _) -> key(ASSIGNMENT, groupId, memberId);
+            case TopicsOf(var regex, _) -> key(REGEX, groupId, regex);
+        };
     }
 
     private static byte[] key(short kind, String... names) {
@@ -133,25 +131,23 @@ final class GroupRecordCodec {
     }
 
     private static Struct fields(GroupRecord record) {
-        if (record instanceof GroupEpoch epoch) {
-            return struct(GROUP_EPOCH, epoch.value()).set(TAGS, new TreeMap<>(Map.of(0, epoch.topicsHash())));
-        } else if (record instanceof MemberOf each) {
-            var member = each.value();
-            return struct(MEMBER, member.instanceId(), member.rackId(), member.clientId(), member.clientHost(),
-                    member.topics().toArray(), member.regex(), member.rebalanceTimeoutMs(), member.assignor())
-                    .set(TAGS, new TreeMap<>(member.isClassic() ? Map.of(0, fields(member.classic())) : Map.of()));
-        } else if (record instanceof TargetOf target) {
-            return struct(TARGET, (Object) topics(target.value(), null));
-        } else if (record instanceof AssignmentOf each) {
-            var current = each.value();
-            var revoking = current.assignment().revoking();
-            var state = !revoking.isEmpty() ? REVOKING : current.isWaiting() ? WAITING : STABLE;
-            return struct(ASSIGNMENT, current.epoch(), current.previousEpoch(), state,
-                    topics(current.assignment().assigned(), current), topics(revoking, current));
-        } else if (record instanceof TopicsOf topics) {
-            return struct(REGEX, topics.value().toArray(), 0L, 0L);
-        }
-        return struct(TARGET_EPOCH, record.value());
+        return switch (record) {
+            case GroupEpoch(var epoch, var topicsHash) ->
+                struct(GROUP_EPOCH, epoch).set(TAGS, new TreeMap<>(Map.of(0, topicsHash)));
+            case MemberOf(_, var member) ->
+                struct(MEMBER, member.instanceId(), member.rackId(), member.clientId(), member.clientHost(),
+                        member.topics().toArray(), member.regex(), member.rebalanceTimeoutMs(), member.assignor())
+                        .set(TAGS, new TreeMap<>(member.isClassic() ? Map.of(0, fields(member.classic())) : Map.of()));
+            case TargetEpoch(var epoch) -> struct(TARGET_EPOCH, epoch);
+            case TargetOf(_, var partitions) -> struct(TARGET, (Object) topics(partitions, null));
+            case AssignmentOf(_, var current) -> {
+                var revoking = current.assignment().revoking();
+                var state = !revoking.isEmpty() ? REVOKING : current.isWaiting() ? WAITING : STABLE;
+                yield struct(ASSIGNMENT, current.epoch(), current.previousEpoch(), state,
+                        topics(current.assignment().assigned(), current), topics(revoking, current));
+            }
+            case TopicsOf(_, var topics) -> struct(REGEX, topics.toArray(), 0L, 0L);
+        };
     }
 
     private static Struct fields(ClassicMemberMetadata classic) {

@@ -68,23 +68,28 @@ final class ShareGroup implements Group {
 
     /** Applies a record of the log, which is the only way in which the group changes. Returns about how much heap that adds. */
     long replay(ShareRecord record) {
-        Object before = epoch;
-        if (record instanceof MemberOf each) {
-            if (each.value() == null) {
-                sessions.cancel(each.memberId());
+        return switch (record) {
+            case EpochOf(var next) -> {
+                var before = epoch;
+                epoch = next;
+                yield heapBytes(next) - heapBytes(before);
             }
-            var freed = removeMember(each.memberId());
-            return (each.value() == null ? 0 : addMember(each.memberId(), each.value())) - freed;
-        } else if (record instanceof StateOf each) {
-            before = each.value() == null ? states.remove(each.partition()) : states.put(each.partition(), each);
-            return heapBytes(states.get(each.partition())) - heapBytes(before);
-        } else if (record instanceof BeginningOf each) {
-            before = each.value() == null ? beginnings.remove(each.topic()) : beginnings.put(each.topic(), each.value());
-            return heapBytes(each.topic(), each.value()) - heapBytes(each.topic(), (Beginning) before);
-        } else {
-            epoch = ((EpochOf) record).value();
-        }
-        return heapBytes(record.value()) - heapBytes(before);
+            case MemberOf(var memberId, var member) -> {
+                if (member == null) {
+                    sessions.cancel(memberId);
+                }
+                var freed = removeMember(memberId);
+                yield (member == null ? 0 : addMember(memberId, member)) - freed;
+            }
+            case StateOf state -> {
+                var before = state.value() == null ? states.remove(state.partition()) : states.put(state.partition(), state);
+                yield heapBytes(states.get(state.partition())) - heapBytes(before);
+            }
+            case BeginningOf(var topic, var beginning) -> {
+                var before = beginning == null ? beginnings.remove(topic) : beginnings.put(topic, beginning);
+                yield heapBytes(topic, beginning) - heapBytes(topic, before);
+            }
+        };
     }
 
     /** Returns the heap that becomes free. */

@@ -59,33 +59,36 @@ final class ShareRecordCodec {
     // ---- writing ----
 
     static byte[] key(String groupId, ShareRecord record) {
-        if (record instanceof MemberOf member) {
-            return bytes(List.of(Type.INT16, Type.STRING, Type.STRING), MEMBER, groupId, member.memberId());
-        } else if (record instanceof StateOf state) {
-            return bytes(List.of(Type.INT16, Type.STRING, Type.UUID, Type.INT32), STATE, groupId, state.partition().topicId(),
-                    state.partition().number());
-        } else if (record instanceof BeginningOf beginning) {
-            return bytes(List.of(Type.INT16, Type.STRING, Type.STRING), BEGINNING, groupId, beginning.topic());
-        }
-        return bytes(List.of(Type.INT16, Type.STRING), EPOCH, groupId);
+        return switch (record) {
+            case EpochOf _ -> bytes(List.of(Type.INT16, Type.STRING), EPOCH, groupId);
+            case MemberOf(var memberId, _) -> bytes(List.of(Type.INT16, Type.STRING, Type.STRING), MEMBER, groupId, memberId);
+            case StateOf(var partition, _, _) -> bytes(List.of(Type.INT16, Type.STRING, Type.UUID, Type.INT32), STATE, groupId,
+                    partition.topicId(), partition.number());
+            case BeginningOf(var topic, _) -> bytes(List.of(Type.INT16, Type.STRING, Type.STRING), BEGINNING, groupId, topic);
+        };
     }
 
     /** Returns null for a tombstone. */
     static byte[] value(ShareRecord record) {
-        if (record.value() instanceof Member member) {
-            return bytes(List.of(Type.INT16, Type.COMPACT_NULLABLE_STRING, Type.COMPACT_STRING, Type.COMPACT_STRING, TOPICS,
-                    Type.INT8), VALUE_VERSION, member.rackId(), member.clientId(), member.clientHost(), member.topics().toArray(),
-                    NO_TAGGED_FIELDS);
-        } else if (record.value() instanceof Epoch epoch) {
-            return bytes(List.of(Type.INT16, Type.INT32, Type.INT64, Type.INT8), VALUE_VERSION, epoch.number(),
-                    epoch.topicsHash(), NO_TAGGED_FIELDS);
-        } else if (record.value() instanceof Beginning beginning) {
-            var value = ByteBuffer.allocate(Short.BYTES + 2 * Long.BYTES + beginning.ends().size() * EPOCH_BYTES);
-            Type.UUID.write(value.putShort(VALUE_VERSION), beginning.topicId());
-            beginning.ends().forEach(end -> value.putInt(end.leaderEpoch()).putLong(end.offset()));
-            return value.array();
+        if (record.value() == null) {
+            return null;
         }
-        return record.value() instanceof StoredState stored ? value(stored, ((StateOf) record).epochs()) : null;
+        return switch (record) {
+            case EpochOf(var epoch) -> bytes(List.of(Type.INT16, Type.INT32, Type.INT64, Type.INT8), VALUE_VERSION,
+                    epoch.number(), epoch.topicsHash(), NO_TAGGED_FIELDS);
+            case MemberOf(_, var member) -> bytes(List.of(Type.INT16, Type.COMPACT_NULLABLE_STRING, Type.COMPACT_STRING,
+                    Type.COMPACT_STRING, TOPICS, Type.INT8), VALUE_VERSION, member.rackId(), member.clientId(),
+                    member.clientHost(), member.topics().toArray(), NO_TAGGED_FIELDS);
+            case StateOf(_, var stored, var epochs) -> value(stored, epochs);
+            case BeginningOf(_, var beginning) -> value(beginning);
+        };
+    }
+
+    private static byte[] value(Beginning beginning) {
+        var value = ByteBuffer.allocate(Short.BYTES + 2 * Long.BYTES + beginning.ends().size() * EPOCH_BYTES);
+        Type.UUID.write(value.putShort(VALUE_VERSION), beginning.topicId());
+        beginning.ends().forEach(end -> value.putInt(end.leaderEpoch()).putLong(end.offset()));
+        return value.array();
     }
 
     private static byte[] value(StoredState stored, NavigableMap<Integer, Long> epochs) {
