@@ -76,6 +76,13 @@ public final class ShortSleeps implements InvocationInterceptor {
                     putUnitBelow("MILLISECONDS");
                     sleep();
                 }
+                case "java/lang/Thread.sleep(Ljava/time/Duration;)V" -> {
+                    visitFieldInsn(Opcodes.GETSTATIC, UNIT, "NANOSECONDS", "L" + UNIT + ";");
+                    visitInsn(Opcodes.SWAP);
+                    super.visitMethodInsn(Opcodes.INVOKEVIRTUAL, UNIT, "convert", "(Ljava/time/Duration;)J", false);
+                    putUnitBelow("NANOSECONDS");
+                    sleep();
+                }
                 case UNIT + ".sleep(J)V" -> sleep();
                 case "java/util/concurrent/locks/LockSupport.parkNanos(J)V" -> {
                     changeNanos();

@@ -5,6 +5,7 @@ import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.SourceInMemory;
 import brokerfromscratch.lab.marks.SourceLimits;
+import brokerfromscratch.lab.pieces.StrayMember;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -151,8 +152,7 @@ public final class Compilation implements AutoCloseable {
     }
 
     private static List<Diagnostic<? extends JavaFileObject>> errors(DiagnosticCollector<JavaFileObject> problems) {
-        return problems.getDiagnostics().stream().filter(problem -> problem.getKind() == Diagnostic.Kind.ERROR)
-            .<Diagnostic<? extends JavaFileObject>>map(problem -> problem).toList();
+        return StrayMember.errorsAmong(problems.getDiagnostics());
     }
 
     private static boolean isManifest(Path file) {

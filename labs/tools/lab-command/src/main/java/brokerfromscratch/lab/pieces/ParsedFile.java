@@ -47,15 +47,15 @@ public record ParsedFile(String text, CompilationUnitTree unit, SourcePositions 
         }
         var compiler = Jdk.compiler();
         var problems = new DiagnosticCollector<JavaFileObject>();
-        var sources = IntStream.range(0, texts.size())
-            .mapToObj(index -> new SourceInMemory(index + ".java", texts.get(index))).toList();
+        var sources = IntStream.range(0, texts.size())              // a compact source file gives its name to its class
+            .mapToObj(index -> new SourceInMemory("File" + index + ".java", texts.get(index))).toList();
         try (var manager = compiler.getStandardFileManager(problems, null, null)) {
             var task = (JavacTask) compiler.getTask(null, manager, problems, List.of("-proc:none", "-Xmaxerrs", "100000"),
                 null, sources);
             var files = new ArrayList<ParsedFile>();
             for (var unit : task.parse()) {
-                files.add(new ParsedFile(texts.get(files.size()), unit, Trees.instance(task).getSourcePositions(),
-                    firstError(problems, sources.get(files.size()))));
+                var file = new ParsedFile(texts.get(files.size()), unit, Trees.instance(task).getSourcePositions(), 0);
+                files.add(file.withFirstError(problems, sources.get(files.size())));
             }
             return files;
         } catch (IOException e) {
@@ -63,10 +63,11 @@ public record ParsedFile(String text, CompilationUnitTree unit, SourcePositions 
         }
     }
 
-    private static int firstError(DiagnosticCollector<JavaFileObject> problems, JavaFileObject source) {
-        return problems.getDiagnostics().stream()
+    private ParsedFile withFirstError(DiagnosticCollector<JavaFileObject> problems, JavaFileObject source) {
+        var line = problems.getDiagnostics().stream()
             .filter(problem -> problem.getKind() == Diagnostic.Kind.ERROR && problem.getSource() == source)
-            .mapToInt(problem -> (int) problem.getLineNumber()).findFirst().orElse(0);
+            .mapToLong(error -> (StrayMember.isReportedBy(error) ? StrayMember.in(this, source) : error).getLineNumber()).min();
+        return new ParsedFile(text, unit, positions, (int) line.orElse(0));
     }
 
     /** Returns the members in a class's body. The components of a record are fields for javac, but they are in its header. */

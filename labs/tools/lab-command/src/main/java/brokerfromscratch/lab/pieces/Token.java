@@ -13,7 +13,7 @@ public record Token(String text, int start) {
      * that isn't closed ends with the file.
      */
     private static final Pattern NEXT = Pattern.compile("\\G\\s*+(\\p{javaJavaIdentifierPart}+|//.*"
-        + "|(?s:/\\*.*?(?:\\*/|\\z)|\"\"\".*?(?:(?<!\\\\)\"\"\"|\\z))"
+        + "|(?s:/\\*.*?(?:\\*/|\\z)|\"\"\"(?:[^\"\\\\]++|\\\\.?|\"(?!\"\"))*+(?:\"\"\"|\\z))"
         + "|(?<!\\\\)\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'\\\\?.'|[<>=!]=|\\S)");
 
     /** Splits a text, which doesn't have to be valid Java. */

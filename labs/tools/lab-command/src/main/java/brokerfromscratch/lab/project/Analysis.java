@@ -2,6 +2,7 @@ package brokerfromscratch.lab.project;
 
 import brokerfromscratch.lab.Jdk;
 import brokerfromscratch.lab.marks.SourceInMemory;
+import brokerfromscratch.lab.pieces.StrayMember;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.Trees;
@@ -16,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
@@ -66,7 +66,7 @@ public final class Analysis implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        var error = problems.getDiagnostics().stream().filter(each -> each.getKind() == Diagnostic.Kind.ERROR).findFirst();
+        var error = StrayMember.errorsAmong(problems.getDiagnostics()).stream().findFirst();
         return new Outcome(units, Trees.instance(task), error.map(found -> {
             var path = paths.get(Math.max(0, sources.indexOf(found.getSource())));
             return new CompileError(Place.of(path, program.get(path), (int) found.getLineNumber()),

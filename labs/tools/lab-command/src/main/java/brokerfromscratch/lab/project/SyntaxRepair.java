@@ -23,7 +23,7 @@ record SyntaxRepair(ParsedFile rest, int errorLine, List<Statement> dropped) {
     private static final Pattern START_OF_MEMBER = Pattern.compile("(?m)^\\h*(" + String.join("|",
         "(private|protected|public|static)\\b",
         "(final )?(class|interface|enum|record) \\w",
-        "(?!(return|throw|new|else|assert|yield)\\b)[\\w<@][\\w<>\\[\\].,?\\h]*\\h\\w+\\h*\\([^;\n]*$") + ")");     // Type name(
+        "(?!(return|throw|new|else|assert|yield|case)\\b)[\\w<@][\\w<>\\[\\].,?\\h]*\\h\\w+\\h*\\([^;\n]*$") + ")"); // Type name(
 
     /** Returns true if a text can be parsed as the body of a class. */
     static boolean isMembers(String text) {

@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 
 /** Checks that each name in our file means the same class in the reader's. An IDE offers several called Node or Entry. */
 final class Imports {
+    private static final Pattern BASE_MODULE = Pattern.compile("(?m)^\\h*import\\s+module\\s+java\\.base\\b");
+
     private Imports() {}
 
     static List<Finding> compare(Source yours, GuidedWay book, int reached) {
@@ -28,7 +30,7 @@ final class Imports {
         var yours = Pattern.compile("(?m)^\\h*import\\s+(\\S*\\." + name + ";)").matcher(source.text());
         var our = ours.map(line -> new Source(source.name(), line).at(0)).orElse(null);
         if (!yours.find()) {
-            return ours.filter(line -> !source.text().contains(line.replace(name + ";", "*;")))
+            return ours.filter(line -> !source.text().contains(line.replace(name + ";", "*;")) && !isInModule(line, source))
                 .map(line -> new Finding(piece, source.name(), "this import is missing", null, our));
         }
         var your = source.at(yours.start());
@@ -36,6 +38,12 @@ final class Imports {
         var isRight = ours.map(line -> line.endsWith(" " + yours.group(1)))
             .orElse(yours.group(1).matches("(ownbroker|java\\.lang)\\.\\w+;"));
         return isRight ? Optional.empty() : Optional.of(new Finding(piece, your.place(), remark, your, our));
+    }
+
+    /** True if the reader's module import covers our import line. The small broker needs only one module of the JDK. */
+    private static boolean isInModule(String line, Source source) {
+        var inPackage = line.substring("import ".length(), line.lastIndexOf('.'));
+        return Object.class.getModule().isExported(inPackage) && BASE_MODULE.matcher(source.text()).find();
     }
 
     /** Returns the first use of each name that is capitalized and not qualified. */

@@ -29,7 +29,7 @@ final class MemberScanner extends TreePathScanner<Void, String> {
         "\\b(?:(?:private|final)\\b|this\\.|(?:java|org)\\.(?:[a-z]+\\.)+)|@Override");
     /** A print statement is harmless, unless it consumes what it prints. */
     private static final Pattern PRINT = Pattern.compile(
-        "(?s)System\\.(out|err)\\.print(?!.*\\.((read|remove|poll)\\w*\\(|(get(Short|Int|Long)?|next|flip|accept)\\(\\)))");
+        "(?s)(System\\.(out|err)|IO)\\.print(?!.*\\.((read|remove|poll)\\w*\\(|(get(Short|Int|Long)?|next|flip|accept)\\(\\)))");
     private static final Pattern MESSAGE = Pattern.compile("\"(?=.* )(?=.*\\p{L})");
 
     private final TreeMap<Integer, Token> tokens = new TreeMap<>();         // by offset
@@ -99,8 +99,10 @@ final class MemberScanner extends TreePathScanner<Void, String> {
             while (!SCOPES.contains(scope.getLeaf().getKind())) {
                 scope = scope.getParentPath();
             }
+            var isUnnamed = variable.getName().isEmpty();
+            var name = isUnnamed ? "_" : variable.getName().toString();
             var uses = between(variable, scope.getLeaf()).values().stream()
-                .filter(token -> variable.getName().contentEquals(token.word()) && !namesMember(token)).toList();
+                .filter(token -> token.is(name) && !namesMember(token)).limit(isUnnamed ? 1 : Long.MAX_VALUE).toList();
             uses.forEach(use -> tokens.put(use.offset(), new Token(use.word(), uses.get(0).offset(), source, use.offset())));
             if (!uses.isEmpty() && (variable.getInitializer() != null || parent instanceof EnhancedForLoopTree)) {
                 useVar(uses.get(0), variable);

@@ -52,6 +52,16 @@ class CompileErrorTest {
         assertThat(errorOf(statements + "; } Error todo(String what) { return null")).contains("never reached", advice);
     }
 
+    @ParameterizedTest
+    @DisplayName("names a method outside its class, although javac blames the package line")
+    @ValueSource(strings = {"class Box {\n}\nvoid use() {}", "class Box {\n}\nvoid use() {}\n}", "\n\nvoid use() {}"})
+    void outsideClass(String code) throws IOException {
+        var file = Files.writeString(folder.resolve("Box.java"), "package boxes;\n" + code + "\n");
+        var errors = COMPILATION.compile(List.of(file), List.of(), folder.resolve("classes"));
+
+        assertThat(String.join("\n", CompileError.show(errors, folder))).contains("Box.java:4", "use()", "outside any class");
+    }
+
     private String errorOf(String statement) throws IOException {
         return String.join("\n", CompileError.show(compile(statement), folder));
     }

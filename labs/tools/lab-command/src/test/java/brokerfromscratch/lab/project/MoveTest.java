@@ -219,6 +219,22 @@ class MoveTest {
     }
 
     @Test
+    @DisplayName("gets those names in record patterns, too, and keeps a module import and a compact source file")
+    void patterns() {
+        answerValidate("return switch ((Object) name) { case Journal(Journal(_, var size), _) when size > 0 -> null; "
+            + "case Journal _ -> Stream.<Errors>empty().toList().getFirst(); default -> null; };");
+        edit(TOPICS, "package ownbroker;", "package ownbroker;\nimport module java.base;");
+        files.put("ownbroker/Journal.java", "package ownbroker;\n/// Mine.\nrecord Journal(Journal before, int size) {}\n");
+        files.put("Scratch.java", "void main() {}\n");
+        assertThat(project(here).syntaxErrors()).isEmpty();
+
+        forward(new Stop(33, 1), List.of());
+
+        assertThat(files.get(TOPICS)).contains("import module java.base;", "MyJournal(MyJournal(_, var size), _)", "MyJournal _");
+        assertThat(files).containsEntry("Scratch.java", "void main() {}\n");
+    }
+
+    @Test
     @DisplayName("loses the edits of given code when that is restored, and each of those is named with its line")
     void restores() {
         answerValidate("return Errors.NONE;");
@@ -270,6 +286,7 @@ class MoveTest {
         files.put(TOPICS, expected + "int pasted() {\n    return 1;\n}\n");
 
         assertThat(project(here).syntaxErrors().get(TOPICS).text()).isEqualTo("int pasted() {");
+        assertThat(analysis.firstError(files).orElseThrow().place().text()).isEqualTo("int pasted() {");
         assertThat(move(here, false, true).files().get(TOPICS)).isEqualTo(expected);
     }
 

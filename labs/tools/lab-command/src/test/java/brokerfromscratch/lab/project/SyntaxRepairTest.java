@@ -16,6 +16,7 @@ class SyntaxRepairTest {
         "if (a) {\n        } else if (b > size()) {\n            return 1;\n    }",
         "if (a) return 1; }\n        return 2;\n    }",
         "if (a) {\n        }\n        return 2;",
+        "return switch (a) {\n            case Box(int size) -> {\n                yield size\n            }\n        };\n    }",
         "return \"one;\n    }"})
     @DisplayName("is found alone, whatever is wrong with its braces or its indentation")
     void alone(String body) {

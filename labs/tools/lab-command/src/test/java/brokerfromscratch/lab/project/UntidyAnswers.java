@@ -46,7 +46,7 @@ final class UntidyAnswers {
     private String support(Piece task, String name) {
         var type = task.file().replace(".java", "");
         var path = task.path();
-        switch (forms++ % 11) {
+        switch (forms++ % 14) {
             case 0 -> member(path, "private static int " + name + " = 7, other" + name + "; // two in one\n");
             case 1 -> member(path, "static int " + name + "; static { " + name + " = 7; }");
             case 2 -> member(path, "static int " + name + "; { " + name + " = 7; }");
@@ -86,6 +86,30 @@ final class UntidyAnswers {
                 if (!changed.equals(files.put(path, changed))) {
                     keep(lines);
                 }
+            }
+            case 10 -> {
+                member(path, """
+                    /// A *closed* family, see [Object] and `/* {`.
+                    sealed interface F$ { record One(int size) implements F$ {} record Two(F$ a, F$ b) implements F$ {} }
+                    """.replace("$", name));
+                return """
+                    F$ f$ = new F$.One(1);
+                    var _ = switch (f$) {
+                        case F$.Two(F$.One(var size$), _) when size$ > 0 -> { yield size$; }
+                        case F$.One _, F$.Two _ -> 0;
+                    };""".replace("$", name);
+            }
+            case 11 -> {
+                edit(path, "package ownbroker;", "package ownbroker;\n" + keep("import module java.base;"));
+                return """
+                    record R$(int a) {} enum E$ { A } interface I$ {}
+                    Stream.of(new R$(1)).gather(Gatherers.windowFixed(2)).forEach(_ -> IO.println(\"""
+                        } // "C:\\\\\"""));""".replace("$", name);
+            }
+            case 12 -> {
+                member(path, "static class X$ extends Thread { final int a; X$(int b) { a = b; super(); } }".replace("$", name));
+                files.put("Try" + name + ".java", keep("int tries;\nvoid main() { IO.println(tries); }\n"));
+                return "Thread.ofVirtual().unstarted(new X" + name + "(1));";
             }
             default -> {
                 edit("ownbroker/Main.java", "public static void main", keep("// a note, " + name) + "\npublic static void main");

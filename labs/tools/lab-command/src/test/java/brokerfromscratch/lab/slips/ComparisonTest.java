@@ -102,6 +102,17 @@ class ComparisonTest {
     }
 
     @Test
+    @DisplayName("ignores module imports, unnamed variables, Markdown comments and IO.println")
+    void java25() throws IOException {
+        project.replaceAll((_, text) -> text.replaceAll("(import java\\..*\n)+", "import module java.base;\n")
+            .replaceAll("/\\*\\* (.*) \\*/", "/// $1"));
+        edit("Frames", "out.flush();", "out.flush(); IO.println(frame.length);");
+        edit("Server", "SocketException e)", "SocketException _)");
+
+        assertThat(afterFailureOf(31, 1)).contains(MATCHES);
+    }
+
+    @Test
     @DisplayName("tells a skipped piece from one that isn't reached yet")
     void skipped() throws IOException {
         project = OURS.programAfter(OURS.named(31, "server"));
