@@ -110,6 +110,9 @@ final class Site {
         for (var page : Stream.of(pages, files.folderPages(), code).flatMap(List::stream).toList()) {
             writer.write(page);
         }
+        for (var moved : sources.movedPages()) {
+            moved.writeTo(site);
+        }
         files.copyTo(site);
         Files.writeString(site.resolve("theme/search-index.js"), searchIndex.join());
     }

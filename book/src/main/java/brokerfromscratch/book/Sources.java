@@ -184,7 +184,19 @@ record Sources(Path root, Course course) {
         return names.stream().map(Path.of("book")::resolve).filter(page -> Files.exists(root.resolve(page))).toList();
     }
 
+    List<MovedPage> movedPages() throws IOException {
+        var moved = new ArrayList<MovedPage>();
+        for (var folder : List.of("book", "book/before-you-start")) {
+            allAdocs(folder).forEach(file -> MovedPage.at(root, file).ifPresent(moved::add));
+        }
+        return moved;
+    }
+
     private List<Path> adocs(String folder) throws IOException {
+        return allAdocs(folder).stream().filter(file -> MovedPage.at(root, file).isEmpty()).toList();
+    }
+
+    private List<Path> allAdocs(String folder) throws IOException {
         if (!Files.isDirectory(root.resolve(folder))) {
             return List.of();
         }

@@ -110,6 +110,16 @@ class SiteTest {
             .contains("<div class=\"title\"><code>HeaderScan.java</code> in solutions/02-segments</div>");
     }
 
+    @Test
+    @DisplayName("forwards a page's former address to a page that has its anchors")
+    void formerAddress() throws IOException {
+        var folder = SITE.resolve("before-you-start");
+
+        assertThat(folder.resolve("3-state-machines-in-java-17.html")).content()
+            .contains("href=\"3-state-machines.html\"", "location.hash");
+        assertThat(folder.resolve("3-state-machines.html")).content().contains("id=\"seed\"").doesNotContain("java-17");
+    }
+
     private static List<Path> pages() throws IOException {
         try (var files = Files.walk(SITE)) {
             return files.filter(file -> file.toString().endsWith(".html") && !file.startsWith(SITE.resolve("theme"))).toList();
