@@ -56,8 +56,14 @@ final class CheckInProgress {
         this.send = send;
         this.end = end;
         Runtime.getRuntime().addShutdownHook(new Thread(this::processEnds, "exit"));
-        Thread.setDefaultUncaughtExceptionHandler(this::threadDied);
-        var watchdog = new Thread(this::watch, "watchdog");
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+            try {
+                threadDied(thread, failure);
+            } catch (OutOfMemoryError _) {
+                RunnerHeap.end();
+            }
+        });
+        var watchdog = new Thread(RunnerHeap.endingIfFull(this::watch), "watchdog");
         watchdog.setDaemon(true);
         watchdog.start();
     }
@@ -223,7 +229,7 @@ final class CheckInProgress {
             tell(running, running.check.ended(Status.FAILED, message).in(where)
                 .suspecting("A layer must never end the process. Throw an exception instead, and let the caller decide."));
         }
-        send.accept(new RunnerMessage.Over(false));
+        send.accept(new RunnerMessage.Over(false, false));
     }
 
     private static boolean isExit(StackTraceElement[] stack) {
@@ -240,9 +246,10 @@ final class CheckInProgress {
         if (running != null) {
             var where = learner.in(failure);
             tell(running, (failure instanceof OutOfMemoryError
-                ? running.check.ended(Status.FAILED, "memory ran out (256 MB)" + inFirst(where))
-                    .suspecting("Is something never released, or is a length from the input used without being checked?")
+                ? running.check.ended(Status.FAILED, RunnerHeap.RAN_OUT + inFirst(where)).suspecting(RunnerHeap.SUSPICION)
                 : running.check.ended(Status.FAILED, failure.toString())).in(where));
+        } else if (failure instanceof OutOfMemoryError) {
+            RunnerHeap.end();
         }
         giveUp();
     }
@@ -271,7 +278,7 @@ final class CheckInProgress {
     }
 
     private void giveUp() {
-        send.accept(new RunnerMessage.Over(false));
+        send.accept(new RunnerMessage.Over(false, false));
         end.run();
     }
 

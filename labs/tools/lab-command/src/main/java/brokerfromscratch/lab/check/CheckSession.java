@@ -52,11 +52,11 @@ final class CheckSession {
             stop(new Problem(Kind.CANNOT_BEGIN, List.of(e.toString().replaceFirst("^.*UncheckedIOException: ", ""),
                 "Does it exist, and can you read and write it? Is the disk full?")));
         }
+        send.accept(new RunnerMessage.Over(true, RunnerHeap.hasRoom()));
     }
 
     private void stop(Problem problem) {
         send.accept(new RunnerMessage.Stopped(problem));
-        send.accept(new RunnerMessage.Over(true));
     }
 
     private void compileAndRun(RunnerRequest request) throws IOException {
@@ -192,6 +192,5 @@ final class CheckSession {
                 }
             }
         }
-        send.accept(new RunnerMessage.Over(true));
     }
 }

@@ -103,11 +103,11 @@ final class JobProgress {
                 ended(ended.check(), process);
             } else if (message instanceof RunnerMessage.Over over) {
                 isRunnerReusable = over.reusable();
-                if (!over.reusable()) {
+                if (!over.complete()) {
                     pauses.requireNone();           // an experiment of ClassRun times out without reporting a failure
                     losses++;
                 }
-                isOver |= over.reusable() || losses >= LOSSES && !job.debug();
+                isOver |= over.complete() || losses >= LOSSES && !job.debug();
                 return;
             }
         }
@@ -177,7 +177,9 @@ final class JobProgress {
         }
         losses++;
         isOver |= losses >= LOSSES;
-        if (running != null) {
+        if (running != null && process.ranOutOfMemory()) {
+            ended(checks.get(running).ended(Status.FAILED, lastWords).suspecting(RunnerHeap.SUSPICION), process);
+        } else if (running != null) {
             var failed = checks.get(running).ended(Status.FAILED, "the process running your code exited (" + lastWords + ")");
             ended(failed.suspecting("Is Runtime.halt called somewhere?"), process);
         } else if (isOver) {

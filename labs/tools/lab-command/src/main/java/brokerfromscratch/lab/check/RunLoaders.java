@@ -60,6 +60,19 @@ final class RunLoaders implements AutoCloseable {
             releasePorts(loader);
             loader.close();
         }
+        clearJUnitCache();
+    }
+
+    /** JUnit remembers each annotation type that it has seen, and with it the loader and all classes of that run. */
+    private static void clearJUnitCache() throws IOException {
+        try {
+            var cache = Class.forName("org.junit.platform.commons.util.AnnotationUtils")
+                .getDeclaredField("repeatableAnnotationContainerCache");
+            cache.setAccessible(true);
+            ((Map<?, ?>) cache.get(null)).clear();
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("the classes of the checks cannot be released: " + e, e);
+        }
     }
 
     /** Each loader reserves ports of its own. They would run out after a hundred runs in one process. */

@@ -68,12 +68,13 @@ public final class Runner {
 
     public <R> void serve(Class<R> type, Consumer<R> session) throws InterruptedException {
         var requests = new ArrayBlockingQueue<Object>(1);
-        var reader = new Thread(() -> read(requests), "requests");
+        var reader = new Thread(RunnerHeap.endingIfFull(() -> read(requests)), "requests");
         reader.setDaemon(true);
         reader.start();
         send(new RunnerMessage.Ready());
         while (true) {
-            session.accept(type.cast(requests.take()));
+            var request = type.cast(requests.take());
+            RunnerHeap.endingIfFull(() -> session.accept(request)).run();
         }
     }
 

@@ -68,6 +68,7 @@ final class RunnerChannel {
     void ask(Serializable request) throws IOException {
         bytesLeft.set(MOST_BYTES);
         requests.writeObject(request);
+        requests.reset();                           // or both ends would keep every request
         requests.flush();
     }
 

@@ -19,6 +19,9 @@ public interface RunnerMessage extends Serializable {
 
     record Ended(CheckResult check) implements RunnerMessage {}
 
-    /** @param reusable false if another process must run the remaining checks */
-    record Over(boolean reusable) implements RunnerMessage {}
+    /**
+     * @param complete false if another process must run the remaining checks
+     * @param reusable false if another process must run the next job
+     */
+    record Over(boolean complete, boolean reusable) implements RunnerMessage {}
 }

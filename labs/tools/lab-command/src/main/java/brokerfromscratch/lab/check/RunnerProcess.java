@@ -107,7 +107,7 @@ public final class RunnerProcess implements AutoCloseable {
     private static List<String> command(LabClassPath classPath, Path commandJar, Path temporary, int debugPort) {
         var entries = new ArrayList<>(classPath.thirdParty());
         entries.add(commandJar);
-        var command = Processes.java("-Xmx256m", "-XX:-OmitStackTraceInFastThrow",
+        var command = Processes.java("-Xmx" + RunnerHeap.MB + "m", "-XX:-OmitStackTraceInFastThrow",
             "-XX:ReservedCodeCacheSize=240m",       // as with both JIT compilers; a full cache makes the JVM compile code again
             "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off");
         if (debugPort != 0) {
@@ -170,6 +170,11 @@ public final class RunnerProcess implements AutoCloseable {
         return !process.isAlive() && KILLED.contains(process.exitValue());
     }
 
+    /** Returns true if the process has exited because its heap was full. Call {@link #lastWords} first. */
+    boolean ranOutOfMemory() {
+        return !process.isAlive() && process.exitValue() == RunnerHeap.EXIT_CODE;
+    }
+
     public void ask(Serializable request) throws IOException {
         channel.ask(request);
     }
@@ -189,6 +194,9 @@ public final class RunnerProcess implements AutoCloseable {
         try {
             if (!process.waitFor(2, TimeUnit.SECONDS)) {
                 return "it no longer responds";
+            }
+            if (ranOutOfMemory()) {
+                return RunnerHeap.RAN_OUT;
             }
             var said = output.lines().stream().filter(line -> !line.isBlank()).findFirst();
             return "exit code " + process.exitValue() + said.map(line -> ": " + line).orElse("");

@@ -7,6 +7,7 @@ import brokerfromscratch.lab.check.CompileError;
 import brokerfromscratch.lab.check.LearnerStackTrace;
 import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.Runner;
+import brokerfromscratch.lab.check.RunnerHeap;
 import brokerfromscratch.lab.check.RunnerMessage;
 import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.rules.QuickTest.Ending;
@@ -115,7 +116,7 @@ final class RulesSession {
             chain.toString());
         // A full heap, or a thread that keeps running, would fail the tests of other tasks.
         var isClean = chain.stream().noneMatch(OutOfMemoryError.class::isInstance) && learner.busyElsewhere().isEmpty();
-        watchdog.finish(result, isClean);
+        watchdog.finish(result, isClean && RunnerHeap.hasRoom());
     }
 
     private List<String> storyOf(Throwable failure) {
