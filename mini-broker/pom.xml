@@ -119,41 +119,6 @@
           </filters>
         </configuration>
       </plugin>
-      <!-- a start costs a second of class loading; an archive of the loaded classes saves most of it -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>class-archive</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <workingDirectory>${project.build.directory}</workingDirectory>
-              <!-- without an archive the broker only starts more slowly -->
-              <successCodes>
-                <successCode>0</successCode>
-                <successCode>1</successCode>
-              </successCodes>
-              <arguments>
-                <argument>-Xmx256m</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/mini-broker.jsa</argument>
-                <argument>-Xlog:cds=off</argument>
-                <argument>-Xlog:cds+dynamic=off</argument>
-                <argument>-Dorg.slf4j.simpleLogger.defaultLogLevel=warn</argument>
-                <argument>-jar</argument>
-                <!-- by its full name: JDK 17 uses an archive only for a jar under the very same path -->
-                <argument>${project.build.directory}/mini-broker.jar</argument>
-                <argument>--rehearse</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 

@@ -1,5 +1,7 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import brokerfromscratch.brokers.machine.AotCache;
+import brokerfromscratch.brokers.machine.BrokerCache;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /** The processes of one contestant, with the same settings for Apache Kafka and for our jar. Node ids begin at 0. */
@@ -52,18 +55,20 @@ final class Cluster {
         return new Cluster(name, command, nodes, port, secure).prepare();
     }
 
-    /** @param withArchive whether to use the class archive next to the jar, if there is one */
-    static Cluster ours(String name, Path jar, boolean withArchive, int nodes, int port, boolean secure) throws Exception {
+    /** @param withCache whether to use an AOT cache, which is made here so that it fits the JVM's options */
+    static Cluster ours(String name, Path jar, boolean withCache, int nodes, int port, boolean secure) throws Exception {
         var flags = System.getenv("MINI_BROKER_FLAGS");
         var command = new ArrayList<>(flags != null ? List.of(flags.strip().split(" +"))
                 : List.of("-Xmx256m", "@" + Bench.HOME.resolveSibling("config/jvm.options")));
-        var archive = Path.of(jar.toString().replaceFirst("\\.jar$", "") + ".jsa");
-        if (withArchive && Files.exists(archive)) {
-            command.add("-XX:SharedArchiveFile=" + archive);
-        } else if (withArchive) {
-            System.out.printf("mini-broker starts slowly, because there is no %s%n%n", archive);
+        if (withCache) {
+            var cache = new AotCache(Bench.WORK.resolve("mini-broker.aot"), List.of(jar));
+            BrokerCache.make(cache, Stream.concat(Stream.of(JAVA), command.stream()).toList());
+            if (cache.options().isEmpty()) {
+                System.out.printf("mini-broker starts slowly, because this JVM has made no AOT cache%n%n");
+            }
+            command.addAll(cache.options());
         }
-        command.addAll(List.of("-jar", jar.toAbsolutePath().normalize().toString()));      // the archive needs the full name
+        command.addAll(List.of("-jar", jar.toAbsolutePath().normalize().toString()));
         return new Cluster(name, command, nodes, port, secure).prepare();
     }
 

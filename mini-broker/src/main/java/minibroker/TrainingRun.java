@@ -19,7 +19,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Lets Kafka's clients use a broker, before and after a restart. The build runs this once to record which classes are loaded.
- * Later starts read these classes from an archive, which is faster (AppCDS).
+ * Later starts read these classes from an AOT cache, which is faster.
  */
 final class TrainingRun {
     private static final String NAME = "rehearsal";

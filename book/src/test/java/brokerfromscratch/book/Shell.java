@@ -1,11 +1,15 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.brokers.machine.AotCache;
+import brokerfromscratch.brokers.machine.BrokerCache;
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.Layers;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -48,13 +52,20 @@ final class Shell {
         var broker = root.resolve("mini-broker/target/mini-broker.jar");
         options = new ArrayList<>(List.of("--class-path", classPath(root, broker), "--feedback", "normal"));
         options.addAll(startup);
-        options.addAll(List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC",
-            "-R-XX:SharedArchiveFile=" + broker.resolveSibling("mini-broker.jsa"), "-R-Xlog:disable",
+        options.addAll(List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC", "-R-Xlog:disable",
             "-R-Dorg.slf4j.simpleLogger.defaultLogLevel=off"));
+        cacheOptions(root, broker).forEach(option -> options.add("-R" + option));
+    }
+
+    /** JShell is a debugger, and with a debugger the JVM rejects the linked classes in the broker's own cache. */
+    private static synchronized List<String> cacheOptions(Path root, Path broker) throws IOException {
+        var cache = new AotCache(Files.createDirectories(root.resolve("book/target")).resolve("shell.aot"), List.of(broker));
+        BrokerCache.make(cache, Processes.java("-XX:-AOTClassLinking"));
+        return cache.options();
     }
 
     /**
-     * Begins with the broker's jar, so that each shell can load the broker and Kafka's clients from the class archive. The rest
+     * Begins with the broker's jar, so that each shell can load the broker and Kafka's clients from an AOT cache. The rest
      * is what a reader gets, without the book's own libraries: JShell indexes every jar again for each snippet.
      */
     private static String classPath(Path root, Path broker) {

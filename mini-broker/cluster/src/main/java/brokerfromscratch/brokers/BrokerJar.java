@@ -1,37 +1,29 @@
 package brokerfromscratch.brokers;
 
+import brokerfromscratch.brokers.machine.BrokerCache;
 import brokerfromscratch.brokers.machine.CleanStop;
-import brokerfromscratch.brokers.machine.Processes;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Builds the command line that starts mini-broker as a {@link Broker}. */
 public final class BrokerJar {
-    private static final Map<Path, List<String>> ARCHIVE_FLAGS = new ConcurrentHashMap<>();
-
     private BrokerJar() {}
 
     /** Returns the command line of the finished broker for a given server.properties. */
     public static Function<Path, List<String>> of(Path jar) {
-        return properties -> command(ARCHIVE_FLAGS.computeIfAbsent(jar, BrokerJar::archiveFlags),
-            List.of("-jar", jar.toString(), properties.toString()));
+        return properties -> command(BrokerCache.beside(jar).options(), List.of("-jar", jar.toString(), properties.toString()));
     }
 
     /**
-     * Returns the command line of a broker whose classes come from this class path. It starts more slowly, because the class data
-     * archive is only for the jar.
+     * Returns the command line of a broker whose classes come from this class path. It starts more slowly, because the AOT cache
+     * is only for the jar.
      */
     public static Function<Path, List<String>> of(String classPath) {
-        return properties -> command(List.of("-Xshare:auto"),
-            List.of("-cp", classPath, "minibroker.BrokerMain", properties.toString()));
+        return properties -> command(List.of(), List.of("-cp", classPath, "minibroker.BrokerMain", properties.toString()));
     }
 
     /** The same for a list of jars and folders. */
@@ -59,23 +51,5 @@ public final class BrokerJar {
         words.addAll(CleanStop.options());
         words.addAll(program);
         return words;
-    }
-
-    /** The archive contains loaded classes, so that the start is faster. A JDK that did not create the archive ignores it. */
-    private static List<String> archiveFlags(Path jar) {
-        var archive = jar.resolveSibling("mini-broker.jsa");
-        return Files.isRegularFile(archive) && isSound(archive, jar)
-            ? List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off") : List.of();
-    }
-
-    /** A damaged archive crashes the JVM, so one that does nothing else verifies its checksums first. */
-    private static boolean isSound(Path archive, Path jar) {
-        var trial = command(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:on", "-XX:+VerifySharedSpaces",
-            "-XX:+SuppressFatalErrorMessage", "-XX:-CreateCoredumpOnCrash"), List.of("-cp", jar.toString(), "-version"));
-        try {
-            return Processes.run(trial).exitCode() == 0;
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

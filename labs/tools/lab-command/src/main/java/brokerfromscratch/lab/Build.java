@@ -63,7 +63,9 @@ public final class Build {
         try (var lock = lock(root, "build")) {
             var stamp = Stamp.ofJars(root);
             if (!stamp.isCurrent()) {
-                build(goal);
+                try (var caches = lockOfCaches(root); var _ = caches.lock()) {
+                    build(goal);
+                }
                 stamp.save(jars().map(File::toPath).toList());
             }
         }
@@ -71,12 +73,21 @@ public final class Build {
 
     /** Waits until no other terminal holds the lock of this name. Closing the returned channel releases it. */
     public static FileChannel lock(Path root, String name) throws IOException {
-        var lock = FileChannel.open(Files.createDirectories(root.resolve("target/lab")).resolve(name + ".lock"), CREATE, WRITE);
+        var lock = lockFile(root, name);
         if (lock.tryLock() == null) {
             say("Another terminal is building. Waiting for it ...");
             lock.lock();
         }
         return lock;
+    }
+
+    /** The process that makes AOT caches locks this file. It has the jars open, so Windows couldn't replace them meanwhile. */
+    public static FileChannel lockOfCaches(Path root) throws IOException {
+        return lockFile(root, "caches");
+    }
+
+    private static FileChannel lockFile(Path root, String name) throws IOException {
+        return FileChannel.open(Files.createDirectories(root.resolve("target/lab")).resolve(name + ".lock"), CREATE, WRITE);
     }
 
     private void build(String... goal) throws IOException {

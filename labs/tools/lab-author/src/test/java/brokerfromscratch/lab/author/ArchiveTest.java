@@ -87,7 +87,7 @@ class ArchiveTest {
     @Test
     @DisplayName("has an executable script and the jars, but nothing that belongs to one machine")
     void packed() throws IOException {
-        for (var name : List.of("lab", "mini-broker/target/a.jar", "mini-broker/target/a.jsa", "target/lab/build.log")) {
+        for (var name : List.of("lab", "mini-broker/target/a.jar", "mini-broker/target/a.aot", "target/lab/build.log")) {
             maker.write(name, "");
         }
 
@@ -97,7 +97,7 @@ class ArchiveTest {
             var course = entries.getPath("broker-from-scratch");
             assertThat(Files.getPosixFilePermissions(course.resolve("lab"))).contains(PosixFilePermission.OTHERS_EXECUTE);
             assertThat(course.resolve("mini-broker/target/a.jar")).exists();
-            assertThat(course.resolve("mini-broker/target/a.jsa")).doesNotExist();
+            assertThat(course.resolve("mini-broker/target/a.aot")).doesNotExist();
             assertThat(course.resolve("target")).doesNotExist();
         }
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * runs the remaining checks. Not thread-safe; close it at the end.
  */
 public final class CheckEngine implements AutoCloseable {
-    private static final long LIMIT_MS = 10_000;
+    static final long LIMIT_MS = 10_000;
 
     private final LabClassPath classPath;
     private final Path commandJar;

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.brokers.machine.AotCache;
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Jdk;
@@ -14,7 +15,6 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -72,11 +72,13 @@ public final class RunnerProcess implements AutoCloseable {
         Jdk.requireCompiler();
         try {
             var temporary = Files.createDirectories(folder.resolve("tmp"));
-            var command = command(classPath, commandJar, temporary, debugPort);
+            var cache = RunnerCache.of(classPath, commandJar);
+            var command = command(cache, temporary, debugPort);
             command.addAll(List.of(main.getName(), ChildProcess.joined(classPath.ours())));
             var jars = Stream.concat(Stream.of(commandJar), classPath.all().stream()).toList();
             var started = sandbox.isOn()
-                ? overPipes(command, temporary, sandbox.reading(jars).reading(classPath.brokerJar().stream().toList()))
+                ? overPipes(command, temporary, sandbox.reading(jars).reading(classPath.brokerJar().stream().toList())
+                    .reading(List.of(cache.file())))
                 : overSocket(command, temporary, debugPort != 0);
             started.temporary = temporary;
             Stream.concat(Stream.of(temporary), jars.stream()).forEach(started.files::add);
@@ -104,16 +106,22 @@ public final class RunnerProcess implements AutoCloseable {
         }
     }
 
-    private static List<String> command(LabClassPath classPath, Path commandJar, Path temporary, int debugPort) {
-        var entries = new ArrayList<>(classPath.thirdParty());
-        entries.add(commandJar);
-        var command = Processes.java("-Xmx" + RunnerHeap.MB + "m", "-XX:-OmitStackTraceInFastThrow",
+    /** Returns the command {@code java} with the options of every runner. */
+    static List<String> java(Path temporary) {
+        return Processes.java("-Xmx" + RunnerHeap.MB + "m", "-XX:-OmitStackTraceInFastThrow",
             "-XX:ReservedCodeCacheSize=240m",       // as with both JIT compilers; a full cache makes the JVM compile code again
             "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off");
-        if (debugPort != 0) {
+    }
+
+    /** A JVM with a debugger can't use the cache. */
+    private static List<String> command(AotCache cache, Path temporary, int debugPort) {
+        var command = java(temporary);
+        if (debugPort == 0) {
+            command.addAll(cache.options());
+        } else {
             command.add("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:" + debugPort);
         }
-        command.addAll(List.of("-cp", ChildProcess.joined(entries)));
+        command.addAll(List.of("-cp", ChildProcess.joined(cache.jars())));
         return command;
     }
 

@@ -104,7 +104,9 @@ final class Lab implements Callable<Integer> {
     /** Programs read some of the output, so numbers must have the same digits in each locale. */
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ROOT);
-        System.exit(execute(arguments));
+        var exitCode = execute(arguments);
+        Caches.makeIfMissing();
+        System.exit(exitCode);
     }
 
     /** Runs one command. Returns its exit code: 0 done, 1 failed, 2 wrong use, 3 nothing was judged. */
