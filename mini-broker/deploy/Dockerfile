@@ -31,12 +31,14 @@ COPY config/jmx-exporter.yaml deploy/image/metrics ./
 # Kafka's image expects its properties file in the same place
 COPY deploy/image/server.properties /mnt/shared/config/
 
-# The broker loads its classes from an archive, which makes a start faster. The rehearsal that records them can time out on a
-# slow machine; the broker then does without.
-RUN java -Xshare:dump -Xlog:disable \
-    && timeout -s KILL 180 java -XX:ArchiveClassesAtExit=mini-broker.jsa -Xlog:disable \
-        -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -jar /opt/mini-broker/mini-broker.jar --rehearse \
-    || { rm -f mini-broker.jsa; echo "This image has no class archive, so its broker starts more slowly."; }
+# The broker starts from a cache of classes that are loaded and linked ahead of time. The rehearsal that lists them can time out
+# on a slow machine; the broker then does without. With -XX:AOTMode=create in place of -Xshare:dump, JDK 25.0.3 would still run
+# the cached classes after somebody has replaced the jar.
+RUN timeout -s KILL 180 java -XX:DumpLoadedClassList=classes.txt -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
+        -jar mini-broker.jar --rehearse \
+    && java @jvm.options --add-modules=java.instrument -Xshare:dump -XX:+AOTClassLinking -XX:SharedClassListFile=classes.txt \
+        -XX:SharedArchiveFile=mini-broker.aot -Xlog:disable -cp /opt/mini-broker/mini-broker.jar \
+    || { rm -f mini-broker.aot; echo "This image has no AOT cache, so its broker starts more slowly."; }; rm -f classes.txt
 
 # A number instead of a name, because Kubernetes cannot see from a name that the user is not root.
 RUN install -d -o 10001 -g 10001 /var/lib/mini-broker

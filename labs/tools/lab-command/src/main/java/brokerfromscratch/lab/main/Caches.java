@@ -14,6 +14,7 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.marks.SourceLimits;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +24,7 @@ import java.util.Set;
  * unpacked or moved has no build. So a process does it in the background after a command, while the learner reads the output.
  */
 final class Caches {
-    private static final String TRAINING_LAB = "02";
+    private static final String TRAINING_LAB = "02-segments";
 
     private Caches() {}
 
@@ -33,7 +34,7 @@ final class Caches {
             return;
         }
         var repository = Repository.ofThisCommand();
-        if (repository.commandCache().isCurrent()) {
+        if (repository.commandCache().isCurrent() || !Files.isDirectory(repository.root().resolve("solutions/" + TRAINING_LAB))) {
             return;
         }
         var command = java(repository);
