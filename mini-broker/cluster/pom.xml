@@ -50,6 +50,8 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <!-- a learner waits for the build of `lab`, which makes the cache afterwards -->
+              <skip>${lab.jars}</skip>
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-cp</argument>

@@ -10,7 +10,7 @@ import java.util.List;
 public final class BrokerCache {
     private BrokerCache() {}
 
-    /** The build calls this with the broker's jar, which doesn't exist yet if it only compiles. */
+    /** Maven calls this with the broker's jar, which doesn't exist yet if it only compiles. */
     public static void main(String[] arguments) {
         var jar = Path.of(arguments[0]).normalize();
         try {
