@@ -29,7 +29,8 @@ class RunnerHeapTest {
     }
 
     private static CheckResult check(String body) throws IOException {
-        var report = engine.check(new SmallLab(folder).counting("return n;").check("CountCheck", "@Step(1)", "one " + body).job());
+        var lab = new SmallLab(folder).counting("return n;").check("CountCheck", "@Step(1)", "one " + body);
+        var report = engine.check(lab.job());
         assertThat(report.checks()).hasSize(1);
         return report.checks().getFirst();
     }
