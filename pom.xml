@@ -89,36 +89,37 @@
     <!-- without language and region, because tests compare texts with numbers in them -->
     <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Duser.language= -Duser.region=</test.jvm.options>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <!-- the published project of a learner gets these three versions, too -->
-    <enforcer.plugin.version>3.6.2</enforcer.plugin.version>
-    <compiler.plugin.version>3.14.1</compiler.plugin.version>
+    <enforcer.plugin.version>3.8.0</enforcer.plugin.version>
+    <compiler.plugin.version>3.16.0</compiler.plugin.version>
     <shade.plugin.version>3.6.2</shade.plugin.version>
     <kafka.version>4.4.0</kafka.version>
-    <!-- the versions in the pom of kafka-clients -->
+    <!-- these two are the versions in the pom of kafka-clients, whose codecs call them -->
     <snappy.version>1.1.10.7</snappy.version>
     <zstd.version>1.5.7-17</zstd.version>
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <assertj.version>3.27.7</assertj.version>
-    <byte-buddy.version>1.18.3</byte-buddy.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <archunit.version>1.5.0</archunit.version>
-    <pcollections.version>4.0.2</pcollections.version>
+    <archunit.version>1.5.1</archunit.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
-    <jline.version>4.6.0</jline.version>
-    <asciidoctorj.version>3.0.1</asciidoctorj.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
+    <jline.version>4.7.1</jline.version>
+    <asciidoctorj.version>3.1.0</asciidoctorj.version>
     <asciidoctorj.diagram.version>3.2.1</asciidoctorj.diagram.version>
     <asciidoctorj.plantuml.version>1.2026.2</asciidoctorj.plantuml.version>
     <asciidoctorj.revealjs.version>5.1.0</asciidoctorj.revealjs.version>
-    <asciidoctorj.pdf.version>2.3.23</asciidoctorj.pdf.version>
+    <asciidoctorj.pdf.version>2.3.28</asciidoctorj.pdf.version>
     <asciidoctorj.epub3.version>2.2.0</asciidoctorj.epub3.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <encoder.version>1.4.0</encoder.version>
-    <jsoup.version>1.21.2</jsoup.version>
-    <jackson.version>2.22.1</jackson.version>
+    <encoder.version>1.6.0</encoder.version>
+    <jsoup.version>1.24.1</jsoup.version>
+    <!-- not Jackson 3, because Kafka Streams, Avro and fabric8 need Jackson 2, and one copy is enough -->
+    <jackson.version>2.23.1</jackson.version>
   </properties>
 
   <dependencyManagement>
@@ -459,6 +460,18 @@
         <version>${assertj.version}</version>
       </dependency>
       <dependency>
+        <!-- AssertJ asks for an older one -->
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy</artifactId>
+        <version>${byte-buddy.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Javalin and Selenium ask for different ones -->
+        <groupId>org.jetbrains</groupId>
+        <artifactId>annotations</artifactId>
+        <version>26.1.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers-kafka</artifactId>
         <version>${testcontainers.version}</version>
@@ -471,7 +484,14 @@
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
-        <version>1.8</version>
+        <version>1.9</version>
+        <exclusions>
+          <exclusion>
+            <!-- only annotations, which our jars don't need -->
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>
@@ -481,7 +501,7 @@
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
-        <version>2.4.240</version>
+        <version>2.6.260</version>
       </dependency>
       <dependency>
         <!-- version 3 needs Jackson 3, which would be a second download -->
@@ -490,10 +510,9 @@
         <version>2.0.8</version>
       </dependency>
       <dependency>
-        <!-- the version that Jackson uses -->
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
-        <version>2.5</version>
+        <version>2.7</version>
       </dependency>
       <dependency>
         <groupId>org.asciidoctor</groupId>
@@ -568,7 +587,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -620,7 +639,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -695,21 +714,21 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
       </plugins>
     </pluginManagement>

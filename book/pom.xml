@@ -392,7 +392,7 @@
         <dependency>
           <groupId>org.seleniumhq.selenium</groupId>
           <artifactId>selenium-chrome-driver</artifactId>
-          <version>4.35.0</version>
+          <version>4.55.0</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -500,7 +500,7 @@
                 <configuration>
                   <executable>npx</executable>
                   <workingDirectory>${project.basedir}/..</workingDirectory>
-                  <commandlineArgs>--yes --package=oxlint@1.16.0 oxlint --deny-warnings --deny=correctness --deny=suspicious
+                  <commandlineArgs>--yes --package=oxlint@1.101.0 oxlint --deny-warnings --deny=correctness --deny=suspicious
                     ${player.scripts}</commandlineArgs>
                 </configuration>
               </execution>
@@ -513,7 +513,7 @@
                 <configuration>
                   <executable>npx</executable>
                   <workingDirectory>${project.basedir}/..</workingDirectory>
-                  <commandlineArgs>--yes --package=typescript@5.9.3 tsc --noEmit --allowJs --checkJs --strict --target es2022
+                  <commandlineArgs>--yes --package=typescript@7.1.2 tsc --noEmit --allowJs --checkJs --strict --target es2023
                     --skipLibCheck ${player.scripts}</commandlineArgs>
                 </configuration>
               </execution>

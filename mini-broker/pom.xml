@@ -87,7 +87,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Prometheus' exporter, for java -javaagent -->
+      <!-- Prometheus' exporter, for java -javaagent. Its later releases are not published as Maven artifacts -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

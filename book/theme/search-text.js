@@ -77,7 +77,7 @@ const corrector = () => {
   const index = new MiniSearch({ fields: ['word'] });
   index.addAll(entries.map(([word], id) => ({ id, word })));
   /** @type {(matches: Match[]) => string | undefined} */
-  const mostCommon = matches => matches.map(match => entries[match.id]).sort((a, b) => b[1].count - a[1].count)[0]?.[0];
+  const mostCommon = matches => matches.map(match => entries[match.id]).toSorted((a, b) => b[1].count - a[1].count)[0]?.[0];
   return word => stems.has(stemOf(word)) ? word
     : mostCommon(index.search(word, { prefix: true }))
       ?? withTwoLettersSwapped(word).find(other => vocabulary.has(other))
@@ -140,7 +140,7 @@ const textSearch = (sections, weight) => {
       match.score /= match.queryTerms.length ** 0.7;
       match.score *= 1 + 0.1 * (pairsIn(wanted, title) + pairsIn(wanted, stems)) + 0.3 * shareOf(wanted, title);
     }
-    return matches.sort((a, b) => b.score - a.score).map(match => passages[match.id])
+    return matches.toSorted((a, b) => b.score - a.score).map(match => passages[match.id])
       .map(({ section, text }) => ({ section, text, words: wordsOf(text).filter(word => wanted.includes(stemOf(word))) }));
   };
 };

@@ -55,7 +55,7 @@ const load = file => {
 
 /** Returns the search, or nothing if a script couldn't be loaded. In that case, the next call tries again. */
 const prepare = () => prepared ??=
-  Promise.all(['search-index.js', 'vendor/minisearch/minisearch-7.2.0.js', 'vendor/stemmer/stemmer-2.0.1.js'].map(load))
+  Promise.all(['search-index.js', 'vendor/minisearch/minisearch-7.3.1.js', 'vendor/stemmer/stemmer-2.0.1.js'].map(load))
     .then(() => load('search-text.js')).then(() => site.textSearch(allSections(), weight), () => prepared = undefined);
 
 /** @param {string} text */
@@ -67,7 +67,7 @@ const escaped = text => text.replace(/[&<>"]/g, sign => `&#${sign.charCodeAt(0)}
  */
 const snippet = ({ text, words }) => {
   const choices = words.map(word => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/^(?=\w)/, '\\b'));
-  const pattern = new RegExp('(' + (choices.sort((a, b) => b.length - a.length).join('|') || '(?!)') + ')', 'gi');
+  const pattern = new RegExp('(' + (choices.toSorted((a, b) => b.length - a.length).join('|') || '(?!)') + ')', 'gi');
   const starts = [...text.matchAll(pattern)].map(({ index }) => index < 60 ? 0 : text.lastIndexOf(' ', index - 40) + 1);
   const counts = starts.map(start => new Set(text.slice(start, start + QUOTED_LETTERS).toLowerCase().match(pattern)).size);
   const from = starts[counts.indexOf(Math.max(...counts))] ?? 0;
@@ -110,7 +110,7 @@ const addressed = wanted => asHits(site.sectionsOfTheBook.filter(({ id }) => id 
 const named = (wanted, matches = name => name === wanted) => asHits(
   [...site.namesInTheManuals, ...site.sectionsOfTheManuals.filter(isCommand)]
     .filter(row => row.title.toLowerCase().split(', ').some(matches))
-    .sort((a, b) => Number(b.id.includes('/SETTINGS.')) - Number(a.id.includes('/SETTINGS.'))).slice(0, 3), wanted);
+    .toSorted((a, b) => Number(b.id.includes('/SETTINGS.')) - Number(a.id.includes('/SETTINGS.'))).slice(0, 3), wanted);
 
 /**
  * Returns the sections that contain exactly this text. The index splits `log.dirs` or `NOT_LEADER` into common words.

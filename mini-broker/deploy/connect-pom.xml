@@ -9,7 +9,7 @@
 
   <properties>
     <!-- ConnectJars.java has the same version. Connect needs the kafka-clients of its own release, and brings it -->
-    <connect.version>4.3.1</connect.version>
+    <connect.version>4.4.0</connect.version>
     <outputDirectory>${project.basedir}/../target/connect</outputDirectory>
   </properties>
 
@@ -27,7 +27,13 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>1.7.36</version>
+      <version>2.0.20</version>
+    </dependency>
+    <dependency>
+      <!-- or Maven would pick the version 1.7 of kafka-clients, which doesn't find the logger -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
     </dependency>
   </dependencies>
 

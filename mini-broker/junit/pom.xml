@@ -15,7 +15,7 @@
   <properties>
     <!-- the tests of this module use an old client, whose classes the broker cannot work with -->
     <kafka.version>3.9.1</kafka.version>
-    <spring.version>6.2.12</spring.version>
+    <spring.version>7.1.1</spring.version>
     <!-- for the jar with the sources: those of the interfaces that this jar takes from ../cluster -->
     <shared.sources>${project.basedir}/../cluster/src/main/java</shared.sources>
   </properties>
@@ -63,10 +63,10 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- the configuration of Quarkus 3.27 -->
+      <!-- the configuration of Quarkus -->
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config-core</artifactId>
-      <version>3.13.4</version>
+      <version>4.3.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -34,4 +34,5 @@
  * @typedef {Frame & GameState & {error?: string}} Answer
  */
 
+// oxlint-disable-next-line unicorn/require-module-specifiers -- only a module's types can be imported
 export {};

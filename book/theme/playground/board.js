@@ -208,7 +208,7 @@ class Board {
   // ---- the View of the game ----
 
   holdsTime() {
-    return this.root.hidden || this.hotspots.menu.isOpen;
+    return this.root.hidden === true || this.hotspots.menu.isOpen;
   }
 
   onWin() {

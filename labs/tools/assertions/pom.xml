@@ -27,7 +27,6 @@
       <!-- `forced` and `random` rewrite classes with the ASM in it -->
       <groupId>net.bytebuddy</groupId>
       <artifactId>byte-buddy</artifactId>
-      <version>${byte-buddy.version}</version>
     </dependency>
     <dependency>
       <!-- for the authors of checks -->

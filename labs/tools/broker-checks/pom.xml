@@ -21,7 +21,7 @@
     <checks.groups>${groups}</checks.groups>
     <checks.excludedGroups>needs-apache,differential,${excludedGroups}</checks.excludedGroups>
     <apache.kafka.libs/>
-    <fabric8.version>7.4.0</fabric8.version>
+    <fabric8.version>8.0.0</fabric8.version>
   </properties>
 
   <dependencies>

@@ -14,8 +14,8 @@
 
   <properties>
     <!-- Kafka's tests read their parameters from their display names, which JUnit 6 writes differently -->
-    <junit.version>5.14.4</junit.version>
-    <!-- of the integration tests of the clients and of Streams -->
+    <junit.version>5.14.5</junit.version>
+    <!-- of the integration tests of the clients and of Streams; those of 4.4.0 cannot be downloaded -->
     <client.tests.version>4.3.1</client.tests.version>
     <!-- the options of the command; see README.md -->
     <classes/>
@@ -207,7 +207,7 @@
     <dependency>
       <groupId>org.mockito</groupId>
       <artifactId>mockito-junit-jupiter</artifactId>
-      <version>5.20.0</version>
+      <version>5.25.0</version>
     </dependency>
     <dependency>
       <groupId>org.hamcrest</groupId>
@@ -215,6 +215,7 @@
       <version>3.0</version>
     </dependency>
     <dependency>
+      <!-- this one and the next have the versions that Kafka's own jars use -->
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-slf4j-impl</artifactId>
       <version>2.25.4</version>

@@ -63,7 +63,6 @@
       <!-- for `calls`, and for the small broker's quick tests under `lab check` -->
       <groupId>net.bytebuddy</groupId>
       <artifactId>byte-buddy</artifactId>
-      <version>${byte-buddy.version}</version>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>

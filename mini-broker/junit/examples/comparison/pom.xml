@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.7</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>shop</groupId>
@@ -15,7 +15,6 @@
 
   <properties>
     <brokers>1</brokers>
-    <coordination>raft</coordination>
   </properties>
 
   <dependencies>
@@ -45,10 +44,10 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
-          <commandlineArgs>-cp %classpath comparison.${side} ${brokers} ${coordination}</commandlineArgs>
+          <commandlineArgs>-cp %classpath comparison.${side} ${brokers}</commandlineArgs>
         </configuration>
       </plugin>
     </plugins>

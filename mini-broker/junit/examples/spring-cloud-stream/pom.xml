@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.7</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>shop</groupId>
@@ -16,7 +16,7 @@
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-stream-binder-kafka</artifactId>
-      <version>4.3.0</version>
+      <version>5.1.1</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

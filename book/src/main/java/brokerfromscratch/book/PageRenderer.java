@@ -15,6 +15,7 @@ import org.asciidoctor.Options;
 import org.asciidoctor.SafeMode;
 import org.asciidoctor.ast.Document;
 import org.asciidoctor.extension.Treeprocessor;
+import org.asciidoctor.jruby.AsciidoctorJRuby;
 import org.asciidoctor.log.LogRecord;
 import org.asciidoctor.log.Severity;
 
@@ -61,17 +62,17 @@ final class PageRenderer implements AutoCloseable {
     }
 
     private void addExtensions() {
-        asciidoctor.requireLibrary("asciidoctor-diagram");
-        asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks()).treeprocessor(new FileNames(root));
-        asciidoctor.javaExtensionRegistry().blockMacro(new TypicalMistakes(root)).blockMacro(new Timetables(root, problems));
+        asciidoctor.unwrap(AsciidoctorJRuby.class).requireLibrary("asciidoctor-diagram");
+        asciidoctor.getExtensionRegistry().treeprocessor(new WithoutLessonMarks()).treeprocessor(new FileNames(root));
+        asciidoctor.getExtensionRegistry().blockMacro(new TypicalMistakes(root)).blockMacro(new Timetables(root, problems));
         BiConsumer<String, String> report =
             (line, problem) -> problems.add(Sources.where(root, root.relativize(current), line), problem);
         var recordings = new Recordings(work, report);
-        asciidoctor.javaExtensionRegistry().blockMacro(recordings).blockMacro(new RecordingList(root, recordings))
+        asciidoctor.getExtensionRegistry().blockMacro(recordings).blockMacro(new RecordingList(root, recordings))
             .blockMacro(new ChallengeBlocks(recordings, report));
-        asciidoctor.javaExtensionRegistry().treeprocessor(new Signposts(root));
+        asciidoctor.getExtensionRegistry().treeprocessor(new Signposts(root));
         var java = new CodeLines(code -> listing("java", code));
-        asciidoctor.javaExtensionRegistry().blockMacro(new PieceBlocks("piece", root, java, report))
+        asciidoctor.getExtensionRegistry().blockMacro(new PieceBlocks("piece", root, java, report))
             .blockMacro(new PieceBlocks("answer", root, java, report)).blockMacro(new ProgramFiles(root, java, report));
     }
 
@@ -95,7 +96,7 @@ final class PageRenderer implements AutoCloseable {
     /** Returns the HTML of a complete deck. Its text has the same line numbers as its source. */
     String deck(Path source, String text, Map<String, Object> attributes) {
         current = source;
-        asciidoctor.requireLibrary("asciidoctor-revealjs");
+        asciidoctor.unwrap(AsciidoctorJRuby.class).requireLibrary("asciidoctor-revealjs");
         var html = asciidoctor.load(text, options("revealjs", true, attributes)).convert();
         reportBackticks(html);
         return Diagrams.inTheColoursOfThePage(Glossary.withoutLinks(html));
@@ -109,8 +110,8 @@ final class PageRenderer implements AutoCloseable {
      */
     Document book(String backend, Path source, Map<String, Object> attributes, Path file, Runnable drawn) {
         current = source;
-        asciidoctor.requireLibrary("asciidoctor-" + backend);
-        asciidoctor.javaExtensionRegistry().treeprocessor(new PaperBlocks()).treeprocessor(new Treeprocessor() {
+        asciidoctor.unwrap(AsciidoctorJRuby.class).requireLibrary("asciidoctor-" + backend);
+        asciidoctor.getExtensionRegistry().treeprocessor(new PaperBlocks()).treeprocessor(new Treeprocessor() {
             @Override
             public Document process(Document document) {
                 if (backend.equals(document.getAttribute("backend"))) {      // each piece is coloured as a document in HTML

@@ -24,6 +24,7 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.HttpCommandExecutor;
 import org.openqa.selenium.remote.RemoteExecuteMethod;
 import org.openqa.selenium.remote.RemoteWebDriver;
+import org.openqa.selenium.remote.http.HttpClient;
 
 /**
  * The Chromium that is installed, without a window, for the tests of the console and of the book. Elements are named by CSS
@@ -41,7 +42,8 @@ public final class Browser implements AutoCloseable {
             "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI");     // they only cost time
         try {
             service.start();
-            var executor = new HttpCommandExecutor(new AddHasCdp().getAdditionalCommands(), service.getUrl());
+            var client = HttpClient.Factory.createDefault().createClient(service.getUrl());
+            var executor = new HttpCommandExecutor(client, new AddHasCdp().getAdditionalCommands(), service.getUrl());
             driver = new RemoteWebDriver(executor, options);
         } catch (WebDriverException e) {
             service.stop();

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * on our class path, because Connect works only with the kafka-clients of its own release.
  */
 public final class ConnectJars {
-    private static final String VERSION = "4.3.1";
+    private static final String VERSION = "4.4.0";
     private static final String POM = "mini-broker/deploy/connect-pom.xml";
 
     private ConnectJars() {}

@@ -76,6 +76,7 @@ record ClientProgram(String name, List<List<String>> fetch, List<List<String>> b
     /** Environment variables that make the package managers quiet and keep their downloads below {@code target/clients}. */
     static Map<String, String> environment(Path workshop) {
         return Map.of("npm_config_cache", workshop.resolve("npm-cache").toString(), "npm_config_update_notifier", "false",
+            "npm_config_engine_strict", "true",
             "GOPATH", workshop.resolve("go").toString(), "GOCACHE", workshop.resolve("go-build").toString(),
             "GOFLAGS", "-modcacherw -mod=readonly", "GOTOOLCHAIN", "local",
             "KAFKAJS_NO_PARTITIONER_WARNING", "1");
