@@ -26,14 +26,6 @@
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-tcnative-boringssl-static</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-transport-native-epoll</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <!-- ZooKeeper expects that its distribution provides these -->
@@ -75,13 +67,6 @@
         <configuration>
           <outputFile>${project.build.directory}/zookeeper.jar</outputFile>
           <filters combine.children="append">
-            <filter>
-              <artifact>io.netty:*</artifact>
-              <excludes>
-                <exclude>META-INF/INDEX.LIST</exclude>
-                <exclude>META-INF/io.netty.versions.properties</exclude>
-              </excludes>
-            </filter>
             <filter>
               <!-- snapshots are not compressed -->
               <artifact>org.xerial.snappy:*</artifact>

@@ -16,7 +16,8 @@
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
-        <version>4.0.2.1</version>
+        <!-- we could not download all the modules of a later release -->
+        <version>3.33.2</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
