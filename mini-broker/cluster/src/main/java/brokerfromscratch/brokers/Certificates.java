@@ -42,7 +42,9 @@ public final class Certificates {
         var certificates = new Certificates(OwnerOnly.folder(folder));
         if (!Files.exists(certificates.authority())) {
             Files.deleteIfExists(certificates.store());
-            certificates.keytool(AUTHORITY, "CN=" + name, "-ext", "bc:c", "-validity", "3650", "-startdate", "-30d");
+            // Python's default context trusts no authority that lacks a key usage, which RFC 5280 requires
+            certificates.keytool(AUTHORITY, "CN=" + name, "-ext", "bc:c", "-ext", "ku:c=keyCertSign",
+                "-validity", "3650", "-startdate", "-30d");
             OwnerOnly.write(certificates.authority(), certificates.pem(AUTHORITY, false));
         }
         return certificates;
