@@ -20,19 +20,11 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.9.6</version>
+      <version>3.10.0</version>
       <exclusions>
         <exclusion>
           <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-tcnative-boringssl-static</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-transport-native-epoll</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -40,7 +32,7 @@
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
-      <version>4.1.12.1</version>
+      <version>4.2.40</version>
     </dependency>
     <dependency>
       <groupId>org.xerial.snappy</groupId>
@@ -50,7 +42,7 @@
     <dependency>
       <groupId>commons-cli</groupId>
       <artifactId>commons-cli</artifactId>
-      <version>1.5.0</version>
+      <version>1.11.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -75,13 +67,6 @@
         <configuration>
           <outputFile>${project.build.directory}/zookeeper.jar</outputFile>
           <filters combine.children="append">
-            <filter>
-              <artifact>io.netty:*</artifact>
-              <excludes>
-                <exclude>META-INF/INDEX.LIST</exclude>
-                <exclude>META-INF/io.netty.versions.properties</exclude>
-              </excludes>
-            </filter>
             <filter>
               <!-- snapshots are not compressed -->
               <artifact>org.xerial.snappy:*</artifact>
