@@ -138,7 +138,7 @@ final class ClientRequests {
         var autoCreation = new AutoTopicCreation(metadata, creation, Map.of(
                 OffsetSettings.TOPIC, "offsets.topic.replication.factor",
                 TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));
-        var transactional = new TransactionalProduce(metadata::image, partitions.logs());
+        var transactional = new TransactionalProduce(metadata::image, partitions.logs(), states.producers());
         var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication),
                 notified(new AcksAll(loop, partitions, replication)));
 

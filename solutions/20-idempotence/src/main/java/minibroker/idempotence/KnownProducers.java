@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import minibroker.log.DerivedState;
 import minibroker.log.DerivedStateFactory;
 import minibroker.metadata.PartitionListener;
+import minibroker.record.BatchHeader;
 import minibroker.runtime.Clock;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.TopicIdPartition;
@@ -24,12 +25,13 @@ public final class KnownProducers implements DerivedStateFactory, PartitionListe
     public record Producer(long id, short epoch, int lastSequence, long lastTimestampMs) {}
 
     /** What all logs of a broker use. */
-    record Shared(Clock clock, LongSupplier expirationMs, ProducerLimit limit, NewProducers newProducers) {}
+    record Shared(Clock clock, LongSupplier expirationMs, ProducerLimit limit, PostponedBatches postponed,
+            LimitWarnings warnings) {}
 
     private final Shared shared;
     private final Map<TopicIdPartition, LimitedProducerState> states = new LinkedHashMap<>();
 
-    /** @param heapBytes heap memory for the producers of all logs */
+    /** @param heapBytes heap memory for the producers of all logs; those that may still retry can take more */
     public KnownProducers(Clock clock, long expirationMs, long heapBytes) {
         this(clock, () -> expirationMs, heapBytes);
     }
@@ -38,10 +40,10 @@ public final class KnownProducers implements DerivedStateFactory, PartitionListe
         this(clock, expirationMs, heapBytes / ProducerLimit.BYTES_PER_PRODUCER, LOG::warn);
     }
 
-    KnownProducers(Clock clock, LongSupplier expirationMs, long maxProducers, Consumer<String> warn) {
-        var warnings = new LimitWarnings(clock, expirationMs, maxProducers, warn);
-        var limit = new ProducerLimit(maxProducers, warnings::forcedOut);
-        this.shared = new Shared(clock, expirationMs, limit, new NewProducers(limit, warnings));
+    KnownProducers(Clock clock, LongSupplier expirationMs, long usualProducers, Consumer<String> warn) {
+        var warnings = new LimitWarnings(clock, expirationMs, usualProducers, warn);
+        var limit = new ProducerLimit(usualProducers, warnings::forcedOut);
+        this.shared = new Shared(clock, expirationMs, limit, new PostponedBatches(), warnings);
     }
 
     @Override
@@ -55,6 +57,11 @@ public final class KnownProducers implements DerivedStateFactory, PartitionListe
     @Override
     public void gone(TopicIdPartition partition) {
         Optional.ofNullable(states.remove(partition)).ifPresent(LimitedProducerState::close);
+    }
+
+    /** Notes that the producer was told to send this batch again, so that its later batches don't overtake it. */
+    public void postponed(TopicIdPartition partition, BatchHeader batch) {
+        states.get(partition).postponed(batch);
     }
 
     /** Returns the producers that the partition remembers, unless they have expired. */

@@ -77,11 +77,24 @@ final class LimitedProducerState implements DerivedState {
     @Override
     public AppendDecision admit(BatchHeader batch, AppendOrigin origin) {
         var decision = state.admit(batch, origin);
-        if (decision instanceof AppendDecision.Accepted && origin == AppendOrigin.CLIENT && batch.isIdempotent()) {
-            decision = shared.newProducers().admit(log, batch, shared.clock().wallMs());
+        if (decision instanceof AppendDecision.Accepted && origin == AppendOrigin.CLIENT && isOfNewProducer(batch)) {
+            var nowMs = shared.clock().wallMs();
+            decision = shared.limit().hasRoom(nowMs) ? shared.postponed().admit(directory, batch, nowMs)
+                    : shared.postponed().postpone(directory, batch, nowMs, shared.warnings().refused(directory, batch));
         }
         admitted = decision instanceof AppendDecision.Accepted ? batch : null;
         return decision;
+    }
+
+    /** Notes that the producer was told to send this batch again. */
+    void postponed(BatchHeader batch) {
+        if (isOfNewProducer(batch)) {
+            shared.postponed().add(directory, batch, shared.clock().wallMs());
+        }
+    }
+
+    private boolean isOfNewProducer(BatchHeader batch) {
+        return batch.isIdempotent() && !log.knows(batch.producerId());
     }
 
     @Override
@@ -89,7 +102,7 @@ final class LimitedProducerState implements DerivedState {
         if (batch.isTransactional()) {
             transactionsEndOffset = batch.nextOffset();
         }
-        shared.newProducers().appended(log, batch);
+        shared.postponed().appended(directory, batch);
         current = batch;
         state.appended(batch, segmentBaseOffset, position);
     }

@@ -17,22 +17,24 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>Without a limit, a client that invents producer ids could fill the heap. But the retry of a forgotten producer is stored
- * again, so a producer stays for {@link #RETRY_MS} after its last batch, and {@link NewProducers} wait meanwhile. After that, the
- * one whose last batch is the oldest goes first. The order in which the broker reads its logs plays no part.
+ * again, so above the usual number, only producers whose last batch is older than {@link #RETRY_MS} are forgotten, the oldest
+ * first. The order in which the broker reads its logs plays no part.
  *
- * <p>Half as many again are a reserve for producers that have waited in vain. Coordinators, followers and a replay can't wait,
- * so they may exceed even that. Only at twice the limit is a producer forgotten although it may still retry, because the
- * alternative is a full heap.
+ * <p>At three times the usual number, the producers take about half of the heap, and a leader refuses new ones. Coordinators,
+ * followers and a replay can't refuse, so at four times that number, even a producer that may still retry is forgotten.
  *
  * <p>An age can be wrong, because it may come from a client's clock ({@link LimitedProducerState}). The order within one log is
- * always right. So a quarter of the limit is divided among the logs, and each keeps its newest producers there, whatever their
- * age. Kafka has no limit; KIP-936 proposes one. Loop thread only.
+ * always right. So a quarter of the usual number is divided among the logs, and each keeps its newest producers there, whatever
+ * their age. Kafka has no limit; KIP-936 proposes one. Loop thread only.
  */
 final class ProducerLimit {
     /** Heap memory for a typical producer, and for its places in the maps. */
     static final int BYTES_PER_PRODUCER = 512;
     /** Java's producer retries for two minutes by default, and librdkafka's for five. A timestamp may be ten seconds early. */
     static final long RETRY_MS = 310_000;
+    static final int REFUSING_FACTOR = 3;
+    private static final int FORGETTING_FACTOR = 4;
+    private static final int MAX_FORGOTTEN_PER_BATCH = 1_000;          // a hundred thousand would hold up all clients
 
     /**
      * The last batch of a producer in one log.
@@ -75,7 +77,7 @@ final class ProducerLimit {
             .thenComparingLong(LastBatch::endOffset).thenComparing(batch -> batch.log().name)
             .thenComparingLong(batch -> batch.entry().producerId());
 
-    private final long maxProducers;
+    private final long usualProducers;
     private final Consumer<LastBatch> whenForcedOut;
     private final Map<ProducerState, Log> logs = new LinkedHashMap<>();
     private final Map<ProducerEntry, LastBatch> all = new LinkedHashMap<>();
@@ -83,13 +85,13 @@ final class ProducerLimit {
     private long newestPerLog;
     private int open;                        // the sum over all logs
 
-    ProducerLimit(long maxProducers) {
-        this(maxProducers, batch -> {});
+    ProducerLimit(long usualProducers) {
+        this(usualProducers, batch -> {});
     }
 
-    /** @param maxProducers at least one producer is remembered in any case */
-    ProducerLimit(long maxProducers, Consumer<LastBatch> whenForcedOut) {
-        this.maxProducers = Math.max(1, maxProducers);
+    /** @param usualProducers at least one producer is remembered in any case */
+    ProducerLimit(long usualProducers, Consumer<LastBatch> whenForcedOut) {
+        this.usualProducers = Math.max(1, usualProducers);
         this.whenForcedOut = whenForcedOut;
     }
 
@@ -111,7 +113,7 @@ final class ProducerLimit {
 
     private void divideAmongLogs() {
         var before = newestPerLog;
-        newestPerLog = maxProducers / 4 / Math.max(1, logs.size());
+        newestPerLog = usualProducers / 4 / Math.max(1, logs.size());
         if (newestPerLog < before) {
             logs.values().forEach(log -> keepNewest(log, newestPerLog));
         }
@@ -148,9 +150,9 @@ final class ProducerLimit {
             keepNewest(batch.log(), newestPerLog);
         }
         var staying = batch.isOpen() ? open : open + 1;
-        while (all.size() > Math.max(maxProducers, staying)) {
+        for (int i = 0; i < MAX_FORGOTTEN_PER_BATCH && all.size() > Math.max(usualProducers, staying); i++) {
             var oldest = oldestExcept(batch);
-            if (oldest.mayBeRetried(batch.seenMs()) && all.size() - maxProducers <= maxProducers) {
+            if (oldest.mayBeRetried(batch.seenMs()) && Math.ceilDiv(all.size(), FORGETTING_FACTOR) <= usualProducers) {
                 return;
             }
             oldest.log().state.forget(oldest.entry());
@@ -183,16 +185,12 @@ final class ProducerLimit {
         }
     }
 
-    /** Returns false if the log doesn't know this producer, the limit is reached, and no other producer can be forgotten. */
-    boolean hasRoomFor(Log log, long producerId, long nowMs) {
-        if (all.size() < maxProducers || log.knows(producerId)) {
+    /** Returns true if the heap has room for a new producer, or if another one can be forgotten for it. */
+    boolean hasRoom(long nowMs) {
+        if (all.size() / REFUSING_FACTOR < usualProducers) {
             return true;
         }
-        return open < maxProducers && !oldestExcept(null).mayBeRetried(nowMs);
-    }
-
-    boolean hasReserve() {
-        return all.size() - maxProducers < maxProducers / 2;
+        return open < all.size() && !oldestExcept(null).mayBeRetried(nowMs);
     }
 
     /** Returns true if the producer's last batch was written after the first time, or seen after the second one. */

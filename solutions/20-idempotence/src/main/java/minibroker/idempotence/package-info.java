@@ -13,8 +13,8 @@
  *
  * <p>{@link minibroker.idempotence.ProducerBatches} contains the idea: what the broker answers to the next batch of a producer.
  *
- * <p>{@link minibroker.idempotence.ProducerLimit} bounds the memory of all logs together. It forgets the oldest producers,
- * and lets new ones wait while those may still retry.
+ * <p>{@link minibroker.idempotence.ProducerLimit} bounds the memory of all logs together. It forgets the oldest producers
+ * once they can't retry any more.
  *
  * <p>This layer needs no change in the layers below it: {@link minibroker.idempotence.ProducerState} is a
  * {@link minibroker.log.DerivedState}, and {@link minibroker.idempotence.InitProducerIdHandler} is one line in the request

@@ -18,21 +18,22 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The number of producers that a broker remembers")
 class ProducerLimitTest {
     private static final int LIMIT = 16;
+    private static final int FULL = ProducerLimit.REFUSING_FACTOR * LIMIT;
 
     private final Simulation simulation = new Simulation(1);
     private final SeveralLogs broker = new SeveralLogs(simulation, "broker", LIMIT, ONE_SEGMENT).start("readings", "alarms");
 
     @Test
-    @DisplayName("stays below the limit, however many ids a client invents, and in however many logs")
+    @DisplayName("is bounded, however many ids a client invents, and in however many logs")
     void isBounded() {
         for (int producer = 0; producer < 10_000; producer++) {
             broker.send(producer % 2 == 0 ? "readings" : "alarms", producer, 0);
         }
-        assertThat(broker.remembered("readings").size() + broker.remembered("alarms").size()).isEqualTo(LIMIT);
+        assertThat(broker.remembered("readings").size() + broker.remembered("alarms").size()).isEqualTo(FULL);
     }
 
     @Test
-    @DisplayName("keeps a producer for as long as it may retry, and lets new ones wait meanwhile")
+    @DisplayName("keeps a producer for as long as it may retry, and refuses new ones meanwhile if the heap is full")
     void keepsRetryingProducers() {
         broker.send("readings", 7, 0);
         flood(100);
@@ -48,34 +49,16 @@ class ProducerLimitTest {
     }
 
     @Test
-    @DisplayName("has a reserve for producers that have waited, while the others keep writing")
-    void steadyProducers() {
-        flood(LIMIT);
-        LongStream.range(0, LIMIT).forEach(producer -> broker.send("readings", producer, 0));
-        simulation.runFor(NewProducers.MAX_WAIT_MS);
-        LongStream.range(0, LIMIT).forEach(producer -> broker.send("alarms", 1_000 + producer, 1));
+    @DisplayName("grows for three deployments in a row, and shrinks again when they can't retry any more")
+    void deployments() {
+        LongStream.range(0, FULL).forEach(id -> assertThat(broker.send("readings", id, 0)).isInstanceOf(Appended.class));
+        assertThat(broker.send("readings", 0, 0)).isInstanceOf(Duplicate.class);
+        assertThat(broker.warnings).isEmpty();
 
-        LongStream.range(0, LIMIT).forEach(producer -> broker.send("readings", producer, 0));
+        simulation.runFor(ProducerLimit.RETRY_MS);
+        broker.send("readings", 100, 0);
 
-        assertThat(broker.remembered("readings")).hasSize(LIMIT / 2);
-        assertThat(broker.send("alarms", 1_000, 1)).isInstanceOf(Duplicate.class);
-    }
-
-    @Test
-    @DisplayName("admits a producer that keeps retrying, although a flood of new ids goes on")
-    void endlessFlood() {
-        flood(LIMIT);
-
-        for (int ms = 0; ms < NewProducers.MAX_WAIT_MS; ms++) {
-            broker.send("alarms", 2_000 + ms, 0);
-            if (ms % 1_000 == 0) {
-                broker.send("readings", 7, 0);
-            }
-        }
-
-        assertThat(broker.send("readings", 7, 0)).isInstanceOf(Appended.class);
-        assertThat(broker.send("alarms", 7, 0)).as("it waits only once").isInstanceOf(Appended.class);
-        assertThat(broker.remembered("alarms")).hasSize(LIMIT + 1);
+        assertThat(broker.remembered("readings")).hasSize(LIMIT);
     }
 
     @Test
@@ -90,24 +73,24 @@ class ProducerLimitTest {
     }
 
     @Test
-    @DisplayName("is doubled at most by a follower of a larger broker")
+    @DisplayName("is bounded on a follower of a larger broker, too")
     void followersAreBounded() {
         var leader = new SeveralLogs(simulation, "leader", 1_000, ONE_SEGMENT).start("alarms");
         LongStream.range(0, 100).forEach(producer -> leader.send("alarms", producer, 0));
 
         broker.catchUpWith(leader, "alarms");
 
-        assertThat(broker.remembered("alarms")).hasSize(2 * LIMIT).contains(99L);
+        assertThat(broker.remembered("alarms")).hasSize(4 * LIMIT).contains(99L);
     }
 
     @Test
-    @DisplayName("keeps the order of refused batches even if too many producers wait to remember them all")
+    @DisplayName("keeps the order of refused batches even if there are too many to remember them all")
     void keepsTheOrderInAFlood() {
-        flood(LIMIT);
+        flood(FULL);
         broker.send("readings", 7, 0);
-        simulation.runFor(ProducerLimit.RETRY_MS - 2 * NewProducers.MAX_WAITING);
-        flood(LIMIT + NewProducers.MAX_WAITING);
-        simulation.runFor(NewProducers.MAX_WAITING);
+        simulation.runFor(ProducerLimit.RETRY_MS - 2 * PostponedBatches.MAX_REMEMBERED);
+        flood(FULL + PostponedBatches.MAX_REMEMBERED);
+        simulation.runFor(PostponedBatches.MAX_REMEMBERED);
 
         assertThat(errorOf(broker.send("readings", 7, 1)).exception()).isInstanceOf(RetriableException.class);
         assertThat(broker.send("readings", 7, 0)).isInstanceOf(Appended.class);
@@ -161,11 +144,11 @@ class ProducerLimitTest {
     @Test
     @DisplayName("makes a new producer retry while open transactions fill it")
     void refusesNewProducers() {
-        openTransactions("alarms", LIMIT);
+        openTransactions("alarms", FULL);
 
         assertThat(errorOf(broker.send("readings", 7, 0)).exception()).isInstanceOf(RetriableException.class);
         assertThat(errorOf(broker.sendInTransaction("readings", 8, 0)).exception()).isInstanceOf(RetriableException.class);
-        assertThat(broker.warnings).singleElement().asString().contains("limit of 16 producers", "refuses the new producer 7");
+        assertThat(broker.warnings).singleElement().asString().contains("limit of 48 producers", "refuses the new producer 7");
         assertThat(broker.sendInTransaction("alarms", 1_000, 1)).as("an open transaction goes on").isInstanceOf(Appended.class);
 
         assertThat(broker.commit("alarms", 1_000)).isInstanceOf(Appended.class);
@@ -177,7 +160,7 @@ class ProducerLimitTest {
     @Test
     @DisplayName("does not let the second batch of a producer overtake the first one, which was refused")
     void keepsTheOrderOfRefusedBatches() {
-        openTransactions("alarms", LIMIT);
+        openTransactions("alarms", FULL);
         broker.send("readings", 7, 0);
         broker.commit("alarms", 1_000);
         simulation.runFor(ProducerLimit.RETRY_MS);
@@ -188,10 +171,22 @@ class ProducerLimitTest {
     }
 
     @Test
+    @DisplayName("keeps that order for a batch that another layer has postponed, but only until the log knows the producer")
+    void keepsTheOrderOfPostponedBatches() {
+        broker.postponed("readings", 7, 3);
+        assertThat(errorOf(broker.sendInTransaction("readings", 7, 4))).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(broker.sendInTransaction("readings", 7, 3)).isInstanceOf(Appended.class);
+
+        broker.postponed("readings", 7, 3);
+
+        assertThat(broker.sendInTransaction("readings", 7, 4)).isInstanceOf(Appended.class);
+    }
+
+    @Test
     @DisplayName("is exceeded by a follower and a replay, because they must accept every open transaction of the leader")
     void followersAcceptEverything() {
         var leader = new SeveralLogs(simulation, "leader", 1_000, ONE_SEGMENT).start("alarms");
-        LongStream.range(0, 2 * LIMIT).forEach(producer -> leader.sendInTransaction("alarms", producer, 0));
+        LongStream.range(0, 2 * FULL).forEach(producer -> leader.sendInTransaction("alarms", producer, 0));
         leader.send("alarms", 500, 0);
 
         broker.catchUpWith(leader, "alarms");
@@ -202,7 +197,7 @@ class ProducerLimitTest {
     @Test
     @DisplayName("cannot be filled with batches that only have the largest timestamp, like an open transaction")
     void largestTimestamp() {
-        LongStream.range(0, 2 * LIMIT).forEach(producer -> broker.send("readings", producer, 0, Long.MAX_VALUE));
+        LongStream.range(0, 2 * FULL).forEach(producer -> broker.send("readings", producer, 0, Long.MAX_VALUE));
         simulation.runFor(ProducerLimit.RETRY_MS);
 
         assertThat(broker.send("alarms", 100, 0)).isInstanceOf(Appended.class);

@@ -79,6 +79,10 @@ final class SeveralLogs {
                 .append(nowMs(), null, new byte[1]).build(), AppendOrigin.CLIENT);
     }
 
+    void postponed(String topic, long producerId, int sequence) {
+        producers.postponed(partition(topic), BatchHeader.read(Batches.batch(producerId, 0, 0, sequence, 1, nowMs()), 0));
+    }
+
     AppendResult commit(String topic, long producerId) {
         return append(topic, new TransactionMarker(true, 0).toBatch(producerId, (short) 0, nowMs()), AppendOrigin.COORDINATOR);
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import minibroker.idempotence.KnownProducers;
 import minibroker.log.AppendOrigin;
 import minibroker.log.Logs;
 import minibroker.metadata.MetadataImage;
@@ -27,22 +28,20 @@ import org.apache.kafka.common.requests.ProduceRequest;
  */
 public final class TransactionalProduce implements AppendGate {
     private static final int FIRST_VERSION_WITH_ABORTABLE = 11;
-    private static final int MAX_POSTPONED = 10_000;
-
-    private record Writer(TopicIdPartition partition, long producerId, short epoch) {}
 
     /** A request whose verification is over. */
     private record Verified(TransactionalProducer producer, short version, Function<TopicIdPartition, Errors> errors) {}
 
     private final Supplier<MetadataImage> image;
     private final Logs logs;
-    private final Map<Writer, Integer> postponed = new LinkedHashMap<>();      // sequence numbers of first batches to be retried
+    private final KnownProducers producers;
     private Verification verification;
     private Verified current;                                                  // null unless such a request is being handled
 
-    public TransactionalProduce(Supplier<MetadataImage> image, Logs logs) {
+    public TransactionalProduce(Supplier<MetadataImage> image, Logs logs, KnownProducers producers) {
         this.image = image;
         this.logs = logs;
+        this.producers = producers;
     }
 
     /**
@@ -123,7 +122,7 @@ public final class TransactionalProduce implements AppendGate {
         }
         var error = current.errors().apply(partition);
         return switch (error) {
-            case NONE -> overtakes(partition, batch) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error;
+            case NONE -> beginsAfterZero(partition, batch) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error;
             case COORDINATOR_NOT_AVAILABLE -> postpone(partition, batch);
             case TRANSACTION_ABORTABLE -> current.version() >= FIRST_VERSION_WITH_ABORTABLE ? error : Errors.INVALID_TXN_STATE;
             default -> error;
@@ -132,21 +131,13 @@ public final class TransactionalProduce implements AppendGate {
 
     /** Returns an error after which producers of all ages send the batch again. */
     private Errors postpone(TopicIdPartition partition, BatchHeader batch) {
-        postponed.merge(new Writer(partition, batch.producerId(), batch.producerEpoch()), batch.baseSequence(), Math::min);
-        if (postponed.size() > MAX_POSTPONED) {
-            postponed.remove(postponed.keySet().iterator().next());
-        }
+        producers.postponed(partition, batch);
         return Errors.NOT_ENOUGH_REPLICAS;
     }
 
-    /** Layer 20 lets an unknown producer begin with any sequence number, so its second batch could overtake a postponed one. */
-    private boolean overtakes(TopicIdPartition partition, BatchHeader batch) {
-        var writer = new Writer(partition, batch.producerId(), batch.producerEpoch());
-        if (verification.known(current.producer(), partition).orElseThrow().isKnown()) {
-            postponed.remove(writer);
-            return false;
-        }
-        var beginsAtZero = ProduceRequest.isTransactionV2Requested(current.version());
-        return batch.baseSequence() > (beginsAtZero ? 0 : postponed.getOrDefault(writer, Integer.MAX_VALUE));
+    /** With transaction version 2, a producer that is new to a partition must begin at 0, as in Kafka. */
+    private boolean beginsAfterZero(TopicIdPartition partition, BatchHeader batch) {
+        return batch.baseSequence() > 0 && ProduceRequest.isTransactionV2Requested(current.version())
+                && !verification.known(current.producer(), partition).orElseThrow().isKnown();
     }
 }
