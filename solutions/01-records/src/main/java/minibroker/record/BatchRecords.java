@@ -125,9 +125,10 @@ public final class BatchRecords {
      * Returns the first record that {@code wanted} accepts, without its key, value and headers. Keys and values are
      * decompressed and discarded piece by piece, so a value that grows from a few kilobytes of gzip to a gigabyte needs no
      * memory. It would still take seconds, so {@link DecompressedRecords} sets a limit: a stored batch must not block the
-     * broker.
+     * broker. The records beyond it count as one, with the batch's largest timestamp, so a search by time ends too early and
+     * skips nothing.
      *
-     * @throws MalformedBatchException if the records are malformed or exceed that limit
+     * @throws MalformedBatchException if the records are malformed, or exceed that limit and none is accepted
      */
     public static Optional<RecordSummary> find(ByteBuffer buffer, int position, Predicate<RecordSummary> wanted) {
         var header = BatchHeader.read(buffer, position);
@@ -146,13 +147,23 @@ public final class BatchRecords {
     private static Optional<RecordSummary> find(DecompressedRecords records, BatchHeader header, Predicate<RecordSummary> wanted)
             throws IOException {
         var appendTime = header.isLogAppendTime() ? header.maxTimestamp() : null;
-        for (int i = 0; i < header.recordCount(); i++) {
-            var record = DefaultRecord.readPartiallyFrom(records, header.baseOffset(), header.baseTimestamp(),
-                    header.baseSequence(), appendTime, Integer.MAX_VALUE);
-            var summary = new RecordSummary(record.offset(), record.timestamp(), record.hasKey());
-            if (wanted.test(summary)) {
-                return Optional.of(summary);
+        var nextOffset = header.baseOffset();
+        try {
+            for (int i = 0; i < header.recordCount(); i++) {
+                var record = DefaultRecord.readPartiallyFrom(records, header.baseOffset(), header.baseTimestamp(),
+                        header.baseSequence(), appendTime, Integer.MAX_VALUE);
+                var summary = new RecordSummary(record.offset(), record.timestamp(), record.hasKey());
+                if (wanted.test(summary)) {
+                    return Optional.of(summary);
+                }
+                nextOffset = record.offset() + 1;
             }
+        } catch (DecompressedRecords.LimitExceeded e) {
+            var rest = new RecordSummary(nextOffset, header.maxTimestamp(), true);
+            if (wanted.test(rest)) {
+                return Optional.of(rest);
+            }
+            throw e;
         }
         if (records.read() >= 0) {
             throw new IOException("bytes follow the last of " + header.recordCount() + " records");

@@ -8,14 +8,20 @@ import java.io.InputStream;
  * Reads the decompressed records of one batch as bytes, up to a limit. The limit is necessary because one thread serves all
  * clients, and a mebibyte of gzip can decompress to a gibibyte of zeros, which takes three seconds.
  *
- * <p>The limit is 64 MiB, or 64 times the compressed size if that is more. No stock producer reaches it, because its buffer
- * for all batches has 32 MiB ({@code buffer.memory}). A byte of a length or of another number counts eight times, because
- * it cannot be skipped. Kafka has no such limit; there, a huge batch keeps only one of many threads busy.
+ * <p>The limit is 64 MiB, or 64 times the compressed size if that is more. A byte of a length or of another number counts eight
+ * times, because it cannot be skipped. A valid batch can exceed it, because the {@code batch.size} of Java's producer counts
+ * compressed bytes. Kafka has no such limit; there, a huge batch keeps only one of many threads busy.
  */
 final class DecompressedRecords extends FilterInputStream {
     static final long ALWAYS_ALLOWED = 64 << 20;
     private static final int MAX_RATIO = 64;
     private static final int WORK_PER_SINGLE_BYTE = 8;  // bytes that could be decompressed in the same time
+
+    static final class LimitExceeded extends IOException {
+        LimitExceeded(long allowed) {
+            super("it decompresses to more than the limit of " + allowed + " bytes");
+        }
+    }
 
     private final long allowed;
     private long left;
@@ -30,7 +36,7 @@ final class DecompressedRecords extends FilterInputStream {
     private long count(long bytes) throws IOException {
         left -= Math.max(0, bytes);
         if (left < 0) {
-            throw new IOException("it decompresses to more than the limit of " + allowed + " bytes");
+            throw new LimitExceeded(allowed);
         }
         return bytes;
     }

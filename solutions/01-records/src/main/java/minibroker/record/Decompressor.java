@@ -5,11 +5,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decompresses one batch after the other into the same array. A leader does this for each compressed batch that it receives, and
@@ -26,7 +30,9 @@ public final class Decompressor {
     static final int PIECE_BYTES = 16 << 10;
 
     private static final int FIRST_BYTES = 128 << 10;
+    private static final Logger LOG = LoggerFactory.getLogger(Decompressor.class);
 
+    private final Set<CompressionType> unusable = EnumSet.noneOf(CompressionType.class);
     private final BufferSupplier codecBuffers = BufferSupplier.create();
     private byte[] input = new byte[0];
     private byte[] records = new byte[0];
@@ -40,15 +46,25 @@ public final class Decompressor {
     public Optional<ByteBuffer> recordsOf(ByteBuffer buffer, int position, BatchHeader header) {
         var compressed = buffer.slice(position + BatchFormat.HEADER_BYTES, header.sizeInBytes() - BatchFormat.HEADER_BYTES);
         var codec = CompressionType.forId(header.codec());
-        int size = BatchRecords.guarded(() -> {
-            try {
-                var direct = withoutStream(codec, compressed);
-                return direct.isPresent() ? direct.getAsInt() : withStream(codec, compressed);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+        try {
+            int size = BatchRecords.guarded(() -> decompress(codec, compressed));
+            return size < MAX_BYTES ? Optional.of(ByteBuffer.wrap(records, 0, size)) : Optional.empty();
+        } catch (MalformedBatchException e) {
+            if (e.lacksLibrary() && unusable.add(codec)) {
+                LOG.warn("{} batches are stored unchecked, and can't be compacted, until java.io.tmpdir names a folder that is "
+                        + "writable and executable: {}", codec, e.getMessage());
             }
-        });
-        return size < MAX_BYTES ? Optional.of(ByteBuffer.wrap(records, 0, size)) : Optional.empty();
+            throw e;
+        }
+    }
+
+    private int decompress(CompressionType codec, ByteBuffer compressed) {
+        try {
+            var direct = withoutStream(codec, compressed);
+            return direct.isPresent() ? direct.getAsInt() : withStream(codec, compressed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the size of the records, or empty if they need a stream. Only a stream enlarges the array for them. */

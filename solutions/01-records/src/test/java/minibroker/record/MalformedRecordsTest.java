@@ -100,6 +100,16 @@ class MalformedRecordsTest {
     }
 
     @Test
+    @DisplayName("count as one beyond that limit, so a search by time skips none of them")
+    void aSearchEndsEarly() {
+        var large = new byte[(int) DecompressedRecords.ALWAYS_ALLOWED];
+        var batch = KafkaBatches.batch(0, CompressionType.ZSTD, new SimpleRecord(10, new byte[1]), new SimpleRecord(20, large),
+                new SimpleRecord(30, new byte[1]));
+
+        assertThat(BatchRecords.find(batch, 0, record -> record.timestampMs() >= 30)).map(RecordSummary::offset).contains(1L);
+    }
+
+    @Test
     @DisplayName("are not looked through without end: each counts, however few bytes it has")
     void aMillionTinyRecordsAreRefused() {
         var tiny = Collections.nCopies(1_200_000, new SimpleRecord(0, (byte[]) null, null)).toArray(SimpleRecord[]::new);

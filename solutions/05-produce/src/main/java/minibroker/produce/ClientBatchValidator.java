@@ -13,6 +13,7 @@ import minibroker.record.BatchRecords;
 import minibroker.record.BatchStamp;
 import minibroker.record.BatchValidator;
 import minibroker.record.Decompressor;
+import minibroker.record.MalformedBatchException;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -104,6 +105,15 @@ final class ClientBatchValidator {
                 decompressor.recordsOf(buffer, position, header)
                         .ifPresentOrElse(records -> RecordScan.walk(records, header, this::check), this::checkInPieces);
             }
+        } catch (MalformedBatchException e) {
+            if (!e.isTooLarge() && !e.lacksLibrary()) {
+                return invalid("its records are invalid: " + e.getMessage());
+            }
+            if (settings.compacted() || settings.timestampBeforeMaxMs() != Long.MAX_VALUE) {
+                return unlessBroken(AppendOutcome.of(e.isTooLarge() ? Errors.INVALID_RECORD : Errors.UNKNOWN_SERVER_ERROR,
+                        "this topic has a rule for each record, but " + e.getMessage()));
+            }
+            largestTimestampMs = Math.max(largestTimestampMs, header.maxTimestamp());      // we trust the unread records
         } catch (RuntimeException e) {                                  // invalid lengths cause exceptions of many kinds
             return invalid("its records are invalid: " + e.getMessage());
         }

@@ -6,11 +6,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import minibroker.log.LogSettings;
 import minibroker.record.BatchFormat;
+import minibroker.record.BatchHeader;
 import minibroker.record.BatchStamp;
 import minibroker.record.Decompressor;
 import minibroker.runtime.Settings;
@@ -53,9 +56,15 @@ class CompressedBatchesTest {
     }
 
     @Test
-    @DisplayName("is refused, with the limit, if it expands too far")
+    @DisplayName("is accepted if it expands beyond the limit, unless its topic has a rule for each record")
     void expandsTooFar() {
-        assertThat(refusal(batch("zstd", 65, 1 << 20), Map.of()).orElseThrow().toString()).contains("limit of 67108864 bytes");
+        var batch = keyed(65, 1 << 20);
+
+        assertThat(errorOf(batch)).isEqualTo(Errors.NONE);
+        assertThat(BatchHeader.read(batch, 0).maxTimestamp()).as("that of an unread record").isEqualTo(NOW + 64);
+        for (var rule : List.of(Map.of("cleanup.policy", "compact"), Map.of("message.timestamp.before.max.ms", "1000"))) {
+            assertThat(refusal(batch, rule).orElseThrow().toString()).contains("INVALID_RECORD", "limit of 67108864 bytes");
+        }
     }
 
     @Test
@@ -89,6 +98,12 @@ class CompressedBatchesTest {
     private static ByteBuffer batch(String codec, int records, int valueBytes) {
         return MemoryRecords.withRecords(Compression.of(codec).build(),
                 Collections.nCopies(records, new SimpleRecord(NOW, new byte[valueBytes])).toArray(SimpleRecord[]::new)).buffer();
+    }
+
+    private static ByteBuffer keyed(int records, int valueBytes) {
+        var value = new byte[valueBytes];
+        return MemoryRecords.withRecords(Compression.zstd().build(), IntStream.range(0, records)
+                .mapToObj(index -> new SimpleRecord(NOW + index, new byte[1], value)).toArray(SimpleRecord[]::new)).buffer();
     }
 
     private static ByteBuffer counting(ByteBuffer batch, int records) {
