@@ -1,8 +1,21 @@
 package minibroker.replication;
 
+import static org.apache.kafka.common.protocol.ApiKeys.DELETE_RECORDS;
+import static org.apache.kafka.common.protocol.ApiKeys.FETCH;
+import static org.apache.kafka.common.protocol.ApiKeys.LIST_OFFSETS;
+import static org.apache.kafka.common.protocol.ApiKeys.OFFSET_FOR_LEADER_EPOCH;
+import static org.apache.kafka.common.protocol.ApiKeys.PRODUCE;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.CONSUMER_REPLICA_ID;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIMESTAMP;
+
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import minibroker.log.PartitionLog;
 import minibroker.metadata.LeadershipProof;
 import minibroker.metadata.MetadataImage;
 import minibroker.produce.Partitions;
@@ -12,22 +25,29 @@ import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
 import minibroker.wire.Verdicts;
 import minibroker.wire.WatchedResponder;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
 /**
  * Holds a response until there is a {@link LeadershipProof}, if it would make a client start over or give up. A replaced leader
  * lacks the newest records, so it sees a gap in a producer's sequence, and a consumer that is past the end of its log. The
- * producer would then store a record twice, and the consumer would go back.
+ * producer would then store a record twice, and the consumer would go back. The end of a compacted topic needs the proof, too,
+ * because readers such as Kafka Streams rebuild their state up to it. Other ends don't, so consumers start without a majority.
  *
  * <p>Without the proof, those partitions get NOT_LEADER_OR_FOLLOWER, and the client retries. Other responses don't wait. Kafka
  * relies on the leader epoch that a client remembers, but a client forgets it when it bootstraps again. Loop thread only.
@@ -37,9 +57,9 @@ public record ProvenLeaderHandler(LeadershipProof proof, Supplier<MetadataImage>
 
     private static final short RETRY = Errors.NOT_LEADER_OR_FOLLOWER.code();
 
-    /** Wraps the handlers whose answers depend on a partition's log. ListOffsets only reads it, so it needs no proof. */
+    /** Wraps the handlers whose answers depend on a partition's log. */
     public static void wrapAll(RequestTable table, LeadershipProof proof, Supplier<MetadataImage> image, Partitions partitions) {
-        for (var api : List.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.OFFSET_FOR_LEADER_EPOCH, ApiKeys.DELETE_RECORDS)) {
+        for (var api : List.of(PRODUCE, FETCH, LIST_OFFSETS, OFFSET_FOR_LEADER_EPOCH, DELETE_RECORDS)) {
             table.wrap(api, handler -> new ProvenLeaderHandler(proof, image, partitions, handler));
         }
     }
@@ -70,39 +90,73 @@ public record ProvenLeaderHandler(LeadershipProof proof, Supplier<MetadataImage>
     /** Returns an action for each answer that needs a proof. It replaces that answer by the retriable error. */
     private List<Runnable> withdrawals(AbstractRequest request, AbstractResponse response) {
         var actions = new ArrayList<Runnable>();
-        if (response.data() instanceof ProduceResponseData data) {
-            data.responses().forEach(topic -> topic.partitionResponses().forEach(each -> check(each, actions)));
-        } else if (response.data() instanceof FetchResponseData data) {
-            data.responses().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
-            if (!actions.isEmpty() && isOnlyBeforeStart((FetchRequest) request, actions.size())) {
-                actions.clear();
-            }
-        } else if (response.data() instanceof OffsetForLeaderEpochResponseData data) {
-            data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
-        } else if (response.data() instanceof DeleteRecordsResponseData data) {
-            data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
+        switch (response.data()) {
+            case ProduceResponseData data ->
+                    data.responses().forEach(topic -> topic.partitionResponses().forEach(each -> check(each, actions)));
+            case FetchResponseData data -> check((FetchRequest) request, data, actions);
+            case ListOffsetsResponseData data -> check((ListOffsetsRequest) request, data, actions);
+            case OffsetForLeaderEpochResponseData data ->
+                    data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
+            case DeleteRecordsResponseData data ->
+                    data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
+            default -> throw new IllegalStateException("broken invariant: no rule for " + response.apiKey());
         }
         return actions;
     }
 
-    /** Returns true if all these answers are for offsets that were deleted. A successor doesn't bring those back. */
-    private boolean isOnlyBeforeStart(FetchRequest request, int answers) {
-        var now = image.get();
-        return answers == request.data().topics().stream().mapToLong(topic -> topic.partitions().stream().filter(asked ->
-                now.partition(topic.topicId(), asked.partition()).or(() -> now.partition(topic.topic(), asked.partition()))
-                        .flatMap(partitions::find).map(Partitions.Hosted::log)
-                        .filter(log -> asked.fetchOffset() < log.offsets().logStartOffset()).isPresent()).count()).sum();
+    private void check(FetchRequest request, FetchResponseData response, List<Runnable> actions) {
+        Set<TopicIdPartition> beforeStart = null;                  // few responses need it
+        for (var topic : response.responses()) {
+            for (var answer : topic.partitions()) {
+                if (isVerdict(answer.errorCode()) || FetchResponse.isDivergingEpoch(answer)) {
+                    beforeStart = beforeStart == null ? onlyBeforeStart(request) : beforeStart;
+                    if (find(topic.topicId(), topic.topic(), answer.partitionIndex()).filter(beforeStart::contains).isEmpty()) {
+                        actions.add(() -> answer.setErrorCode(RETRY).setDivergingEpoch(new FetchResponseData.EpochEndOffset()));
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns the partitions of which the request wants only deleted offsets. A successor doesn't bring those back. */
+    private Set<TopicIdPartition> onlyBeforeStart(FetchRequest request) {
+        var offsets = new LinkedHashMap<TopicIdPartition, Long>();
+        request.data().topics().forEach(topic -> topic.partitions().forEach(asked ->
+                find(topic.topicId(), topic.topic(), asked.partition())
+                        .ifPresent(partition -> offsets.merge(partition, asked.fetchOffset(), Math::max))));
+        offsets.entrySet().removeIf(asked ->
+                logOf(asked.getKey()).filter(log -> asked.getValue() < log.offsets().logStartOffset()).isEmpty());
+        return offsets.keySet();
+    }
+
+    /** Nobody rebuilds a state from an internal topic in this way, and tools list those topics, too. */
+    private void check(ListOffsetsRequest request, ListOffsetsResponseData response, List<Runnable> actions) {
+        var ends = new LinkedHashSet<TopicPartition>();
+        request.topics().forEach(topic -> topic.partitions().stream().filter(asked -> asked.timestamp() == LATEST_TIMESTAMP)
+                .forEach(asked -> ends.add(new TopicPartition(topic.name(), asked.partitionIndex()))));
+        for (var topic : response.topics()) {
+            for (var answer : topic.partitions()) {
+                var isCompacted = image.get().partition(topic.name(), answer.partitionIndex()).flatMap(this::logOf)
+                        .filter(log -> log.settings().compacted()).isPresent();
+                if (isCompacted && !Topic.isInternal(topic.name()) && request.replicaId() == CONSUMER_REPLICA_ID
+                        && ends.contains(new TopicPartition(topic.name(), answer.partitionIndex()))) {
+                    actions.add(() -> answer.setErrorCode(RETRY).setOffset(ListOffsetsResponse.UNKNOWN_OFFSET));
+                }
+            }
+        }
+    }
+
+    private Optional<TopicIdPartition> find(Uuid topicId, String topic, int partition) {
+        return image.get().partition(topicId, partition).or(() -> image.get().partition(topic, partition));
+    }
+
+    private Optional<PartitionLog> logOf(TopicIdPartition partition) {
+        return partitions.find(partition).map(Partitions.Hosted::log);
     }
 
     private static void check(ProduceResponseData.PartitionProduceResponse answer, List<Runnable> actions) {
         if (isVerdict(answer.errorCode())) {
             actions.add(() -> answer.setErrorCode(RETRY).setErrorMessage(null).setRecordErrors(List.of()));
-        }
-    }
-
-    private static void check(FetchResponseData.PartitionData answer, List<Runnable> actions) {
-        if (isVerdict(answer.errorCode()) || FetchResponse.isDivergingEpoch(answer)) {
-            actions.add(() -> answer.setErrorCode(RETRY).setDivergingEpoch(new FetchResponseData.EpochEndOffset()));
         }
     }
 

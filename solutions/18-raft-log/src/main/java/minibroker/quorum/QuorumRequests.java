@@ -148,10 +148,9 @@ final class QuorumRequests {
                 .setVoterId(voter));
     }
 
-    /** Older releases do not report their memory, so their epoch decides. */
     private static Memory memory(VoteResponseData.PartitionData answer) {
         return answer.unknownTaggedFields().stream().filter(field -> field.tag() == MEMORY_TAG).findFirst()
-                .map(field -> Memory.values()[field.data()[0]]).orElse(answer.leaderEpoch() == 0 ? Memory.BLANK : Memory.INTACT);
+                .map(field -> Memory.values()[field.data()[0]]).orElseThrow();
     }
 
     /** Tells a voter that {@code leaderId} leads in {@code epoch}. {@code whenDone} gets null if there is no response. */
