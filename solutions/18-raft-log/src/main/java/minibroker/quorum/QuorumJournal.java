@@ -71,6 +71,11 @@ public final class QuorumJournal implements MetadataJournal {
         var split = new SplitHistory(log, loop);
         this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, split, env, loop),
                 new QuorumStateFile(env.storage(), directory), log, committed, env, loop, this::progress);
+        if (node.memory() == Memory.BLANK && log.end().offset() > 0 && !VotingRights.hasHistory(log.end())) {
+            throw new IOException(env.storage().location() + " belongs to a single broker, which can't join a cluster. Its "
+                    + "records are kept. Remove " + QuorumSettings.VOTERS.name() + ", and see \"Can I add or remove a broker?\" "
+                    + "in OPERATIONS.md");
+        }
         this.proposer = new Proposer(node, loop, env.random().nextLong() & Long.MAX_VALUE);
         this.readIndex = new ReadIndex(node, config, loop, committed::appliedOffset);
         this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots, split);
@@ -90,7 +95,7 @@ public final class QuorumJournal implements MetadataJournal {
     /**
      * Opens the metadata log of this node. Nothing is sent before {@link #start}.
      *
-     * @throws IOException if committed records are damaged or missing
+     * @throws IOException if committed records are damaged or missing, or if the log is that of a single broker
      */
     public static QuorumJournal open(LogDirectory logs, MetadataRecordCodec codec, QuorumConfig config, Environment env,
             EventLoop loop) throws IOException {

@@ -167,19 +167,15 @@ class QuorumTest {
     }
 
     @Test
-    @DisplayName("takes over the metadata of a broker that has worked alone, if that starts together with one other node")
-    void growsFromASingleBroker() {
+    @DisplayName("refuses the directory of a broker that has worked alone, because the empty nodes could replace its metadata")
+    void refusesASingleBroker() {
         var first = world.node(1);
         var alone = new ArrayList<Errors>();
         first.machine.boot(machine -> alone(machine, alone::add));
         assertThat(world.simulation.runUntil(() -> alone.equals(List.of(Errors.NONE)), 10_000)).isTrue();
         first.machine.kill();
 
-        first.boot();
-        world.node(2).boot();
-        world.expect(List.of(1L));
-        world.node(3).boot();
-        world.expect(List.of(1L));
+        assertThatThrownBy(first::boot).hasMessageContaining("belongs to a single broker");
     }
 
     private static void alone(SimNode machine, Consumer<Errors> whenCommitted) {
