@@ -294,7 +294,7 @@ final class ClientRequests {
                 new ShareGroupCoordinator.Below(groups.log(), groups.state(), groups.coordinator()),
                 Heap.shareBytes()));
         var others = new OtherBrokers(metadata::image, newLeaders("share-groups"), coordinator, partitions);
-        var leader = notified(new ShareLeader(loop, env.clock(), config.configuration(), metadata::image, partitions,
+        var leader = notified(new ShareLeader(loop, env, config.configuration(), metadata::image, partitions,
                 states.epochs(), others, Heap.shareBytes()));
         security.onConnectionClosed(id -> leader.pacer().run(() -> leader.sessions().connectionClosed(id)));
         security.queued().add(leader.pacer()::run, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);

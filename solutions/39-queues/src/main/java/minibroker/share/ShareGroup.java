@@ -54,7 +54,6 @@ final class ShareGroup implements Group {
     private final NavigableMap<String, Member> members = new TreeMap<>();
     private final Map<String, Beginning> beginnings = new TreeMap<>();
     private final NavigableMap<Partition, StateOf> states = new TreeMap<>();
-    final LastDeliveries lastDeliveries = new LastDeliveries(states);
     private Subscriptions subscriptions = Subscriptions.NONE;
     private Hash lastHash = new Hash(Subscriptions.NONE, Map.of(), 0);
     private Epoch epoch;                                            // null until the group exists

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -217,10 +216,6 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         var error = below.log().availability(groupId);
         if (error == Errors.NONE) {
             error = stored(groupId, partition).map(stored -> WriteFencing.error(stored, state)).orElse(Errors.FENCED_STATE_EPOCH);
-        }
-        if (error == Errors.NONE && groups.get(groupId).lastDeliveries.mustWait(partition, state.state(), image(),
-                ShareOptions.of(configuration, image(), groupId), TimeUnit.NANOSECONDS.toMillis(env.clock().nanos()))) {
-            error = Errors.OPERATION_NOT_ATTEMPTED;
         }
         if (error == Errors.NONE) {
             append(groupId, List.of(stateOf(groupId, partition).with(state)), then);

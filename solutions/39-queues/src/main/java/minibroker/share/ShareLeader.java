@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import minibroker.epoch.EpochComparison;
 import minibroker.epoch.HostedEpochs;
 import minibroker.epoch.LeaderEpochs;
@@ -20,6 +21,7 @@ import minibroker.metadata.PartitionListener;
 import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.runtime.Clock;
+import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Pacer;
 import minibroker.topics.Configuration;
@@ -42,6 +44,7 @@ public final class ShareLeader implements PartitionListener {
 
     private final EventLoop loop;
     private final Clock clock;
+    private final RandomGenerator random;
     private final Pacer pacer;
     private final Configuration configuration;
     private final Supplier<MetadataImage> image;
@@ -59,10 +62,11 @@ public final class ShareLeader implements PartitionListener {
     private boolean hasWarned;
 
     /** Add this object as a listener after {@code partitions}. With {@code heapBytes}, it limits each kind of its state. */
-    public ShareLeader(EventLoop loop, Clock clock, Configuration configuration, Supplier<MetadataImage> image,
+    public ShareLeader(EventLoop loop, Environment env, Configuration configuration, Supplier<MetadataImage> image,
             Partitions partitions, EpochComparison epochs, ShareStore store, long heapBytes) {
         this.loop = loop;
-        this.clock = clock;
+        this.clock = env.clock();
+        this.random = env.random();
         this.pacer = new Pacer(clock::nanos, loop::submit);
         this.configuration = configuration;
         this.image = image;
@@ -197,6 +201,10 @@ public final class ShareLeader implements PartitionListener {
     }
 
     // ---- for each share-partition ----
+
+    RandomGenerator random() {
+        return random;
+    }
 
     EventLoop loop() {
         return loop;

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import minibroker.group.CoordinatorEvents;
 import minibroker.log.LogOffsets;
 import minibroker.produce.Partitions;
@@ -27,7 +30,7 @@ final class SharePartition {
     /** How long an acknowledgement waits for a coordinator: enough for an election, and less than the timeout of clients. */
     private static final int PATIENCE_MS = 15_000;
     private static final int IDLE_MS = 60_000;
-    private static final int PASS_LAST_MS = 2 * StateWriter.RETRY_MS;
+    private static final int LONGEST_PAUSE_MS = 1_000;
 
     private final ShareLeader leader;
     private final String groupId;
@@ -36,13 +39,13 @@ final class SharePartition {
     private final StateWriter writer;
     private final SkippedRecords skipped;
     private final List<Lock> unconfirmed = new ArrayList<>();       // these never expire, because they may be taken back
+    private final Set<Long> paused = new TreeSet<>();               // offsets
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
     private Span next;                                              // likewise
     private int stateEpoch;
     private boolean isReading;
-    private boolean passesLast;                                     // because another broker has a last delivery in flight
     private boolean hasReportedDisk;
     private long lastUsedMs;
     private long timerMs = Long.MAX_VALUE;                          // when the locks are examined next
@@ -119,19 +122,7 @@ final class SharePartition {
         } else if (timerMs <= leader.nowMs()) {
             expireLocks(leader.nowMs());
         }
-        if (error == Errors.OPERATION_NOT_ATTEMPTED && !passesLast) {       // see LastDeliveries
-            passLast(true);
-            leader.loop().schedule(PASS_LAST_MS, () -> passLast(false));
-        }
         leader.wakeSoon(partition);
-    }
-
-    private void passLast(boolean passes) {
-        passesLast = passes;
-        if (!isClosed()) {
-            changed();
-            leader.wakeSoon(partition);
-        }
     }
 
     private void continueFrom(ShareState from) {
@@ -148,8 +139,15 @@ final class SharePartition {
 
     /** Must be called after each change of the records. */
     private void changed() {
+        var before = state == null ? List.<RecordRange>of() : state.ranges();
         state = records.state();
-        next = state.nextToDeliver(options.limits(), passesLast);
+        for (var range : before) {
+            if (range.lock() != null && range.deliveries() + 1 >= ShareState.FIRST_LONE_DELIVERY
+                    && state.available(range.first(), range.end()) > 0) {
+                pause(range);
+            }
+        }
+        next = state.nextToDeliver(options.limits(), paused::contains);
         var firstExpiryMs = state.locks().mapToLong(Lock::untilMs).min().orElse(Long.MAX_VALUE);
         if (firstExpiryMs < timerMs) {
             cancelTimer();
@@ -160,6 +158,20 @@ final class SharePartition {
                 }
             });
         }
+    }
+
+    /**
+     * Holds back records that have failed again, for a random time. A poll joins the responses of all leaders, so otherwise a
+     * poison pill would keep arriving together with the same record of another broker. Other records don't wait.
+     */
+    private void pause(RecordRange failed) {
+        var offsets = LongStream.range(failed.first(), failed.end()).boxed().toList();
+        paused.addAll(offsets);
+        leader.loop().schedule(leader.random().nextInt(LONGEST_PAUSE_MS), () -> {
+            offsets.forEach(paused::remove);
+            next = state.nextToDeliver(options.limits(), paused::contains);
+            leader.wakeSoon(partition);
+        });
     }
 
     // ---- delivering ----
@@ -175,8 +187,8 @@ final class SharePartition {
     }
 
     /**
-     * Locks records for a member. The caller must {@link #confirm} the result before it sends it. A record's last delivery waits
-     * for a response that has nothing else.
+     * Locks records for a member. The caller must {@link #confirm} the result before it sends it. A record that comes alone
+     * waits for a response that has nothing else.
      */
     Optional<Delivery> acquire(String memberId, Room room) throws IOException {
         if (!prepare()) {
@@ -190,7 +202,7 @@ final class SharePartition {
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var mustWait = !room.isUnused() && state.isBeforeLastDelivery(next.first(), options.limits());
+        var mustWait = !room.isUnused() && state.comesAloneAt(next.first(), options.limits());
         var delivery = !mustWait && next.first() < Math.min(next.end(), upToOffset) ? acquire(newLock(memberId), room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
@@ -212,9 +224,9 @@ final class SharePartition {
         }
     }
 
-    /** Returns the room that a response has left after this delivery: none after a record's last one. */
+    /** Returns the room that a response has left after this delivery: none after a record that comes alone. */
     Room roomAfter(Delivery taken, Room room) {
-        return taken.ranges().stream().anyMatch(this::hasNoDeliveryLeft) ? Room.NONE : room.after(taken);
+        return ShareState.comesAlone(taken.ranges().getFirst().deliveries(), options.limits()) ? Room.NONE : room.after(taken);
     }
 
     /** The lock differs from all others, even from one of the same millisecond, so that it can be taken back alone. */

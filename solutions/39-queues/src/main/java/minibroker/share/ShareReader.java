@@ -97,7 +97,8 @@ final class ShareReader {
             }
             records.skip(offset, isHidden(batch) ? batch.nextOffset() : batch.baseOffset());
             var end = Math.min(batch.nextOffset(), span.end());
-            for (var range : records.acquire(lock, batch.baseOffset(), end, room.isExact() ? left : Integer.MAX_VALUE)) {
+            var first = Math.max(batch.baseOffset(), span.first());
+            for (var range : records.acquire(lock, first, end, room.isExact() ? left : Integer.MAX_VALUE)) {
                 from = acquired.isEmpty() ? position : from;
                 to = position + batch.sizeInBytes();
                 left -= (int) range.size();

@@ -2,6 +2,7 @@ package minibroker.share;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     public static final long NO_OFFSET = -1;
     /** No log becomes this long, and a window can be added to it. */
     static final long MAX_OFFSET = Long.MAX_VALUE / 2;
+    static final int FIRST_LONE_DELIVERY = 3;
 
     /** The offsets from {@code first} to before {@code end}. */
     record Span(long first, long end) {}
@@ -83,35 +85,40 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     }
 
     /**
-     * Returns the offsets from which the next fetch takes its records. A record's last delivery has no other record.
-     * Otherwise, one that crashes each worker (a poison pill) would use up their deliveries.
+     * Returns the offsets from which the next fetch takes its records. One that {@link #comesAlone} has no other record, because
+     * it may crash each worker (a poison pill), and would use up their deliveries.
+     *
+     * @param isPaused tells which of those must not be delivered yet
      */
-    Span nextToDeliver(ShareLimits limits) {
-        return nextToDeliver(limits, false);
-    }
-
-    /** The same, but it can pass over the last deliveries. */
-    Span nextToDeliver(ShareLimits limits, boolean passesLast) {
+    Span nextToDeliver(ShareLimits limits, LongPredicate isPaused) {
         var first = startOffset;
         var end = startOffset + limits.window();
         for (var range : ranges) {
             if (range.state() != RecordState.AVAILABLE) {
                 first = range.first() == first ? range.end() : first;
-            } else if (isBeforeLastDelivery(range, limits) && passesLast && range.first() == first) {
-                first = range.end();
-            } else if (isBeforeLastDelivery(range, limits)) {
-                return new Span(first, Math.min(end, range.first() == first ? first + 1 : range.first()));
+            } else if (comesAlone(range.deliveries() + 1, limits)) {
+                if (first < range.first()) {
+                    return new Span(first, Math.min(end, range.first()));
+                }
+                while (first < range.end() && isPaused.test(first)) {
+                    first++;
+                }
+                if (first < range.end()) {
+                    return new Span(first, Math.min(end, first + 1));
+                }
             }
         }
         return new Span(first, end);
     }
 
-    /** Returns true if the record at this offset is available, and its next delivery is its last one. */
-    boolean isBeforeLastDelivery(long offset, ShareLimits limits) {
-        return count(offset, offset + 1, range -> isBeforeLastDelivery(range, limits)) > 0;
+    /** Returns true from the third delivery on, and for the last one. From the second, a short outage would cost too much. */
+    static boolean comesAlone(int delivery, ShareLimits limits) {
+        return delivery >= Math.min(FIRST_LONE_DELIVERY, limits.deliveries());
     }
 
-    private static boolean isBeforeLastDelivery(RecordRange range, ShareLimits limits) {
-        return range.state() == RecordState.AVAILABLE && range.deliveries() == limits.deliveries() - 1;
+    /** Returns true if the record at this offset is available, and its next delivery comes alone. */
+    boolean comesAloneAt(long offset, ShareLimits limits) {
+        return count(offset, offset + 1,
+                range -> range.state() == RecordState.AVAILABLE && comesAlone(range.deliveries() + 1, limits)) > 0;
     }
 }
