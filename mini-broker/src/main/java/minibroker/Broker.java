@@ -101,7 +101,7 @@ public final class Broker {
                     .run(broker::listenForClients)
                     .await(broker.membership::register)         // clients can find this broker, and it may lead
                     .run(() -> coordination.watchCluster(broker.partitions))
-                    .run(() -> broker.membership.reportLogEnds(broker.partitions, states.epochs()))
+                    .run(() -> broker.membership.keepReporting(broker.partitions, states.epochs()))
                     .run(() -> broker.reportReady(whenReady))
                     .begin();
             return broker;
@@ -164,7 +164,8 @@ public final class Broker {
     }
 
     private void listenForClients() throws IOException {
-        var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted()).table(barrier);
+        var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted())
+                .table(barrier, membership::lacksNewEpochs);
         logs.addRequests(requests);
         context.security().addRequests(requests, metadata);
         AdminBarrierHandler.wrapAll(requests, barrier);
@@ -252,6 +253,10 @@ public final class Broker {
     /** Stops cleanly: closes the listeners, writes everything to disk, and then writes the marker of a clean shutdown. */
     public void shutdown() throws IOException {
         listeners.closeForClients();
+        if (membership.lacksNewEpochs()) {
+            abandon();                                          // without the marker, the next start renews them
+            return;
+        }
         membership.noteEpoch();
         partitions.finishDeletions();
         logs.close();

@@ -72,7 +72,8 @@ final class BrokerLogs {
         metadata.addPartitionListener(compacted);
         directories.online().forEach(directory -> directory.onlyCopies(
                 partition -> metadata.image().partition(partition).filter(now -> now.replicas().size() == 1).isPresent()));
-        directories.online().forEach(directory -> directory.deletedTopics(id -> DeletedTopics.contains(metadata.image(), id)));
+        directories.online().forEach(directory -> directory.deletedTopics(
+                id -> DeletedTopics.awaits(metadata.image(), id, metadata.nodeId())));
     }
 
     Logs all() {

@@ -1,6 +1,7 @@
 package minibroker;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import minibroker.controller.ElectLeadersHandler;
 import minibroker.epoch.OffsetForLeaderEpochHandler;
 import minibroker.fetch.FetchHandler;
@@ -130,7 +131,7 @@ final class ClientRequests {
     }
 
     /** Returns all handlers. Call this once, because some of them are told from now on when partitions change. */
-    RequestTable table(ReadBarrier barrier) {
+    RequestTable table(ReadBarrier barrier, BooleanSupplier isReadOnly) {
         var placer = new RackAwarePlacer(new StripedReplicaPlacer(env.random()), metadata::image);
         var creation = new TopicCreation(config.configuration(), env.random(), placer,
                 partitions.logs().directories().stream().anyMatch(LogDirectory::ignoresCase),
@@ -139,7 +140,7 @@ final class ClientRequests {
                 OffsetSettings.TOPIC, "offsets.topic.replication.factor",
                 TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));
         var transactional = new TransactionalProduce(metadata::image, partitions.logs(), states.producers());
-        var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication),
+        var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication).unless(isReadOnly),
                 notified(new AcksAll(loop, partitions, replication)));
 
         putRecords(new ProduceHandler(metadata::image, leader, transactional::newPacer));

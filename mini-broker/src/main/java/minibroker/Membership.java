@@ -18,6 +18,7 @@ import minibroker.log.LogDirectory;
 import minibroker.log.Logs;
 import minibroker.log.TopicSettings;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.DeletedTopics;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataJournal;
@@ -49,6 +50,7 @@ final class Membership {
     private final ClusterMetadata metadata;
     private final BrokerLifecycle lifecycle;
     private final EligibleLeaders eligible;
+    private boolean lacksNewEpochs;
 
     Membership(BrokerContext context, Listeners listeners, MetadataJournal journal) {
         this.context = context;
@@ -156,10 +158,24 @@ final class Membership {
         metadata.change(image -> new MetadataChange(wasStoppedCleanly() ? List.of() : eligible.afterCrash(image), then));
     }
 
-    /** Does the same for a single broker, which is never fenced: after a crash, its partitions begin new leader epochs. */
+    /**
+     * Does the same for a single broker, which is never fenced: after a crash, its partitions begin new leader epochs. If the
+     * disk is too full for those, the start goes on, so that consumers can read.
+     */
     void renewEpochsAfterCrash(Runnable then) {
-        untilCommitted(done -> metadata.change(image -> new MetadataChange(
-                wasStoppedCleanly() ? List.of() : LostLogs.newEpochs(metadata.nodeId(), image), done)), LONG_PAUSE_MS, then);
+        metadata.change(image -> new MetadataChange(
+                wasStoppedCleanly() ? List.of() : LostLogs.newEpochs(metadata.nodeId(), image), error -> {
+                    lacksNewEpochs = error != Errors.NONE;
+                    if (lacksNewEpochs) {
+                        context.loop().schedule(LONG_PAUSE_MS, () -> renewEpochsAfterCrash(() -> {}));
+                    }
+                    then.run();
+                }));
+    }
+
+    /** Returns true while the logs must take no records, because those could get the offsets and epochs of lost ones. */
+    boolean lacksNewEpochs() {
+        return lacksNewEpochs;
     }
 
     private boolean wasStoppedCleanly() {
@@ -184,12 +200,13 @@ final class Membership {
         untilCommitted(done -> metadata.change(image -> new MetadataChange(lost.records(image), done)), SHORT_PAUSE_MS, then);
     }
 
-    /** Tells the cluster where a log of this broker ends, whenever the election of a leader depends on that. */
-    void reportLogEnds(Partitions partitions, EpochComparison epochs) {
+    /** Tells the cluster where a log ends whenever an election depends on that, and which deletions this broker has seen. */
+    void keepReporting(Partitions partitions, EpochComparison epochs) {
         var comparison = new LogComparison(metadata.nodeId(),
                 partition -> partitions.find(partition).map(Partitions.Hosted::log).map(log -> LogHistory.of(log, epochs)));
-        lifecycle.keepProposing(image -> Stream.concat(eligible.due(image).stream(),
-                comparison.due(image, TimeUnit.NANOSECONDS.toMillis(context.env().clock().nanos())).stream()).toList());
+        lifecycle.keepProposing(image -> Stream.of(eligible.due(image),
+                comparison.due(image, TimeUnit.NANOSECONDS.toMillis(context.env().clock().nanos())),
+                DeletedTopics.confirmations(image, metadata.nodeId())).flatMap(List::stream).toList());
     }
 
     /** Notes the broker epoch in the data directories, so that a later start can recognise a copy from an earlier run. */

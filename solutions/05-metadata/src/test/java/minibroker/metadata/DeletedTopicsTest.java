@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import minibroker.metadata.MetadataRecord.BrokerRegistrationChangeRecord;
 import minibroker.metadata.MetadataRecord.ConfigRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
@@ -17,17 +16,14 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The id of a deleted topic")
 class DeletedTopicsTest {
-    private static final int RUNNING = 1;
-    private static final int FENCED = 2;
-
-    private MetadataImage image = MetadataImage.EMPTY.with(new RegisterBrokerRecord(FENCED, 7, Map.of(), null))
-            .with(new BrokerRegistrationChangeRecord(FENCED, 7, true));
+    private MetadataImage image = MetadataImage.EMPTY.with(new RegisterBrokerRecord(1, 7, Map.of(), null))
+            .with(new RegisterBrokerRecord(12, 8, Map.of(), null));
     private int topics;
 
     @Test
     @DisplayName("is in a snapshot, in the form that release 25 stores, and no other id counts as deleted")
     void snapshot() {
-        var deleted = createAndDelete(FENCED);
+        var deleted = createAndDelete(2);
 
         assertThat(image.toRecords()).contains(new ConfigRecord(ResourceKind.BROKER, "deleted-topics", "count", "1"),
                 new ConfigRecord(ResourceKind.BROKER, "deleted-topics", "AAAAAAAAAAEAAAAAAAAAAQ", "1,2"));
@@ -35,33 +31,49 @@ class DeletedTopicsTest {
         for (var record : image.toRecords()) {
             loaded = loaded.with(record);
         }
-        assertThat(DeletedTopics.contains(loaded, deleted)).isTrue();
-        assertThat(DeletedTopics.contains(loaded, new Uuid(9, 9))).isFalse();
+        assertThat(DeletedTopics.awaits(loaded, deleted, 2)).isTrue();
+        assertThat(DeletedTopics.awaits(loaded, new Uuid(9, 9), 2)).isFalse();
     }
 
     @Test
-    @DisplayName("is kept longer for a broker that is down, but not forever")
+    @DisplayName("is kept for each broker until it confirms, so that a backup that is put back later stays")
+    void confirmed() {
+        var deleted = createAndDelete(12, 1);
+
+        DeletedTopics.confirmations(image, 1).forEach(record -> image = image.with(record));
+        assertThat(List.of(1, 2, 12)).filteredOn(broker -> DeletedTopics.awaits(image, deleted, broker)).containsExactly(12);
+        assertThat(DeletedTopics.confirmations(image, 1)).isEmpty();
+
+        DeletedTopics.confirmations(image, 12).forEach(record -> image = image.with(record));
+        assertThat(image.configOf(ResourceKind.BROKER, "deleted-topics")).containsOnlyKeys("count");
+    }
+
+    @Test
+    @DisplayName("isn't kept for a single broker, which can't miss a deletion")
+    void alone() {
+        image = MetadataImage.EMPTY.with(new RegisterBrokerRecord(1, 7, Map.of(), null));
+        var deleted = createAndDelete(1);
+
+        assertThat(DeletedTopics.awaits(image, deleted, 1)).isFalse();
+    }
+
+    @Test
+    @DisplayName("isn't kept forever for a broker that is down")
     void bounded() {
-        var awaited = createAndDelete(FENCED);
-        var other = createAndDelete(RUNNING);
-
-        deleteUpTo(DeletedTopics.KEPT + 100);
-        assertThat(List.of(awaited, other)).filteredOn(id -> DeletedTopics.contains(image, id)).containsExactly(awaited);
-
-        deleteUpTo(DeletedTopics.KEPT_AT_MOST + 100);
-        assertThat(DeletedTopics.contains(image, awaited)).isFalse();
-    }
-
-    private void deleteUpTo(int count) {
-        while (topics < count) {
-            createAndDelete(RUNNING);
+        var first = createAndDelete(12);
+        while (topics < DeletedTopics.KEPT + 100) {
+            createAndDelete(1);
         }
+
+        assertThat(DeletedTopics.awaits(image, first, 12)).isFalse();
+        assertThat(DeletedTopics.awaits(image, new Uuid(1, 101), 1)).isTrue();
     }
 
-    private Uuid createAndDelete(int broker) {
+    private Uuid createAndDelete(Integer... brokers) {
         var id = new Uuid(1, ++topics);
         image = image.with(new TopicRecord("readings", id))
-                .with(new PartitionRecord(id, 0, List.of(broker), List.of(broker), broker, 0, 0)).with(new RemoveTopicRecord(id));
+                .with(new PartitionRecord(id, 0, List.of(brokers), List.of(brokers), brokers[0], 0, 0))
+                .with(new RemoveTopicRecord(id));
         return id;
     }
 }

@@ -1,5 +1,6 @@
 package minibroker.produce;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import minibroker.log.AppendOrigin;
 import minibroker.record.BatchHeader;
@@ -23,6 +24,17 @@ public interface AppendGate {
      * of the coordinator depends on the records of this one.
      */
     void admit(TopicIdPartition partition, BatchHeader batch, AppendOrigin origin, short acks, Consumer<Errors> then);
+
+    /** Returns a gate that answers like a full disk while the broker is read-only, and otherwise asks this one. */
+    default AppendGate unless(BooleanSupplier isReadOnly) {
+        return (partition, batch, origin, acks, then) -> {
+            if (isReadOnly.getAsBoolean()) {
+                then.accept(Errors.KAFKA_STORAGE_ERROR);
+            } else {
+                admit(partition, batch, origin, acks, then);
+            }
+        };
+    }
 
     /** Returns a gate that admits a batch if both do. The other one is asked only if this one admits it. */
     default AppendGate and(AppendGate other) {

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import minibroker.Broker;
 import minibroker.BrokerConfig;
 import minibroker.log.PartitionLog;
+import minibroker.produce.Partitions;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.TopicPartition;
@@ -99,7 +100,19 @@ final class SoleBroker {
     }
 
     PartitionLog log() {
-        return broker.partitions().find(broker.image().partition(PARTITION.topic(), 0).orElseThrow()).orElseThrow().log();
+        return hosted().log();
+    }
+
+    Partitions.Hosted hosted() {
+        return broker.partitions().find(broker.image().partition(PARTITION.topic(), 0).orElseThrow()).orElseThrow();
+    }
+
+    AbstractResponse askOnce(int version, ApiMessage request) {
+        var answer = new AtomicReference<AbstractResponse>();
+        laptop.loop().submit(() -> newClient()
+                .ask(ApiKeys.forId(request.apiKey()), (short) version, request, response -> response.ifPresent(answer::set)));
+        assertThat(simulation.runUntil(() -> answer.get() != null, PATIENCE_MS)).as("there is an answer to %s", request).isTrue();
+        return answer.get();
     }
 
     /** Repeats a request as clients do, and returns its successful response. */

@@ -3,6 +3,7 @@ package brokerfromscratch.checks.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
 import minibroker.simulator.Simulation;
@@ -30,6 +31,33 @@ class StaysDeletedCheck {
         cluster.simulation.runFor(1_000);
 
         assertThat(absent.machine.disk().list("")).filteredOn(name -> name.startsWith("jobs")).containsExactly("jobs-0");
+    }
+
+    @Test
+    @DisplayName("a broker removes those folders only once, so a backup that is put back afterwards is only renamed")
+    void backup() throws IOException {
+        var absent = queue.leader(0);
+        var idFile = "jobs-0/partition.metadata";
+        var id = ByteBuffer.allocate((int) absent.machine.disk().open(idFile).size());
+        absent.machine.disk().open(idFile).read(id, 0);
+        absent.machine.losePower();
+        queue.delete();
+        start(absent);
+        assertThat(absent.machine.disk().list("")).noneMatch(name -> name.startsWith("jobs"));
+
+        absent.machine.disk().createDirectory("jobs-0");
+        absent.machine.disk().open(idFile).append(id.flip());
+        absent.machine.kill();
+        start(absent);
+
+        assertThat(absent.machine.disk().list("")).filteredOn(name -> name.startsWith("jobs")).singleElement().asString()
+                .endsWith("-stray");
+    }
+
+    private void start(ClusterNode node) {
+        node.bootIfDown();
+        queue.await("it runs", node::isReady);
+        cluster.simulation.runFor(1_000);
     }
 
     @Test
