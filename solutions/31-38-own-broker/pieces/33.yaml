@@ -223,6 +223,31 @@
     from: "var original ="
     to: "sequences.remember("
 
+  - name: count-once
+    file: Topics.java
+    from: "var endBefore ="
+    to: "partition.heapBytes +="
+    replaces: |
+      var offset = partition.append(MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)));
+      partition.heapBytes += OVERHEAD_BYTES + bytes.length * (bytes.length < LARGE_BYTES ? 1 : 2);
+
+  - name: has-stored
+    file: Partition.java
+    from: "boolean hasStored("
+
+  - name: find-retry
+    file: Topics.java
+    from: "boolean hasRetry("
+    to: "boolean isRetry("
+
+  - name: admit-retry
+    file: Topics.java
+    from: "instanceof ProduceRequestData asked"
+    lines: 2
+    replaces: |
+      } else if (request.body().data() instanceof ProduceRequestData) {
+          requireRoomFor(request.bytes().length);
+
   - name: original
     file: Sequences.java
     from: "originalOf("

@@ -41,3 +41,6 @@
 
 25:
   33: [heap-bytes, heap-costs, append-copy, count-batches, require-room, admit, admit-changes]
+
+26:
+  33: [count-once, has-stored, find-retry, admit-retry]

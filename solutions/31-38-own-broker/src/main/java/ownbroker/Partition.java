@@ -37,6 +37,10 @@ final class Partition {
         return storeBatch(batch, records);
     }
 
+    boolean hasStored(MemoryRecords records) {
+        return sequences.originalOf(onlyBatchOf(records)).isPresent();
+    }
+
     /** Makes this batch the partition's newest, and returns the offset for its producer. */
     private long storeBatch(MutableRecordBatch batch, MemoryRecords records) {
         // This changes only the base offset, which the CRC does not cover.

@@ -115,8 +115,10 @@ final class Topics {
     /** The parsed batch is a view of its request, and would keep all of that in the heap. */
     private static long appendCopy(Partition partition, MemoryRecords view) {
         var bytes = view == null ? new byte[0] : Utils.toArray(view.buffer());
+        var endBefore = partition.endOffset();
         var offset = partition.append(MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)));
-        partition.heapBytes += OVERHEAD_BYTES + bytes.length * (bytes.length < LARGE_BYTES ? 1 : 2);
+        var cost = OVERHEAD_BYTES + bytes.length * (bytes.length < LARGE_BYTES ? 1 : 2);
+        partition.heapBytes += offset == endBefore ? cost : 0;
         return offset;
     }
 
@@ -142,8 +144,8 @@ final class Topics {
     Request admit(Request request) {
         if (request.body().data() instanceof CreateTopicsRequestData asked) {
             requireRoomFor(asked.topics().stream().mapToLong(this::bytesToCreate).sum());
-        } else if (request.body().data() instanceof ProduceRequestData) {
-            requireRoomFor(request.bytes().length);
+        } else if (request.body().data() instanceof ProduceRequestData asked) {
+            requireRoomFor(hasRetry(asked) ? 0 : request.bytes().length);
         }
         return request;
     }
@@ -156,6 +158,19 @@ final class Topics {
         }
         var count = Math.min(Math.max(1, topic.numPartitions()), MAX_PARTITIONS);
         return names().contains(topic.name()) ? 0 : count * OVERHEAD_BYTES;
+    }
+
+    private boolean hasRetry(ProduceRequestData asked) {
+        return asked.topicData().stream().anyMatch(topic ->
+            topic.partitionData().stream().anyMatch(data -> isRetry(topic.name(), data)));
+    }
+
+    private boolean isRetry(String topic, PartitionProduceData data) {
+        try {
+            return partition(topic, data.index()).hasStored((MemoryRecords) data.records());
+        } catch (ApiException invalid) {
+            return false;
+        }
     }
 
     /** Keeps half of the heap free for requests and responses. */

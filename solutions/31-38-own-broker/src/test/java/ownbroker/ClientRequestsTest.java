@@ -68,6 +68,18 @@ class ClientRequestsTest {
     }
 
     @Test
+    @DisplayName("confirms the retry of a stored batch even if its heap is full, and doesn't count it again")
+    void retryInFullHeap() {
+        ask(Requests.produce(0));
+        var partition = state.topics().partition("readings", 0);
+        partition.heapBytes = Runtime.getRuntime().maxMemory();
+
+        assertThat(ask(Requests.produce(0)).errorCounts()).containsOnlyKeys(Errors.NONE);
+        assertThat(partition.heapBytes).isEqualTo(Runtime.getRuntime().maxMemory());
+        assertThat(ask(Requests.produce(2)).errorCounts()).containsOnlyKeys(Errors.POLICY_VIOLATION);
+    }
+
+    @Test
     @DisplayName("refuses more partitions than fit in its heap, and writes nothing to its journal")
     void tooManyPartitions() {
         var request = new CreateTopicsRequestData();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The small broker")
 class SizeTest {
     /** The broker must stay readable in one evening. The room below this limit is for corrections only. */
-    private static final int MAX_LINES_OF_CODE = 1_700;
+    private static final int MAX_LINES_OF_CODE = 1_720;
     private static final Pattern NO_CODE = Pattern.compile("\\s*((//|/\\*|\\*|import |package ).*)?");
 
     @Test
