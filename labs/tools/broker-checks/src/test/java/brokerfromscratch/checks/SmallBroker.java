@@ -20,11 +20,15 @@ final class SmallBroker implements AutoCloseable {
 
     /** Starts a broker with 64 MB of heap; {@code settings} are lines of server.properties, {@code name=value}. */
     static SmallBroker start(Path folder, Path data, String... settings) throws IOException {
+        return start(64, folder, data, settings);
+    }
+
+    static SmallBroker start(int heapMb, Path folder, Path data, String... settings) throws IOException {
         var more = Stream.of(settings).map(setting -> setting.split("=", 2))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
         var jar = Path.of(System.getProperty("mini-broker.jar")).toAbsolutePath().normalize().toString();
         var broker = new Broker(Files.createTempDirectory(folder, "broker"),
-                file -> Processes.java("-Xmx64m", "-jar", jar, file.toString()));
+                file -> Processes.java("-Xmx" + heapMb + "m", "-jar", jar, file.toString()));
         broker.keepProperties();
         NodeSettings.alone(0).data(data).with(more).write(broker.properties());
         broker.launch();

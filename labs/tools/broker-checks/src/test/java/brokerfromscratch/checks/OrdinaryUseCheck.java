@@ -1,0 +1,176 @@
+package brokerfromscratch.checks;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the largest ordinary uses in the table of limits in FAULTS.md, all on the same broker and with stock clients. */
+@Tag("long")
+@DisplayName("A broker with 256 MB of heap neither refuses nor warns of")
+class OrdinaryUseCheck {
+    private static final int PARTITIONS = 1_000;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static SmallBroker broker;
+    private static String address;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws Exception {
+        broker = SmallBroker.start(256, folder, folder.resolve("data"), "group.initial.rebalance.delay.ms=0");
+        address = broker.address();
+        admin = Admin.create(Map.of("bootstrap.servers", address));
+        admin.createTopics(List.of(new NewTopic("wide", PARTITIONS, (short) 1), new NewTopic("narrow", 1, (short) 1))).all().get();
+    }
+
+    @AfterEach
+    void hasNotWarned() throws Exception {
+        assertThat(broker.words().lines()).filteredOn(line -> line.matches(".*\\b(WARN|ERROR)\\b.*")).isEmpty();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        admin.close();
+        broker.close();
+    }
+
+    @Test
+    @DisplayName("three deployments in a row of 55 producers that each write to 1,000 partitions")
+    void deployments() {
+        IntStream.range(0, 3 * 55).parallel().forEach(_ ->
+                send(PARTITIONS, index -> new ProducerRecord<>("wide", index, null, new byte[1]), "batch.size=200"));
+    }
+
+    @Test
+    @DisplayName("batches that decompress to hundreds of megabytes")
+    void compressible() {
+        var value = new byte[10_000];
+
+        send(100_000, _ -> new ProducerRecord<>("narrow", value), "compression.type=zstd", "batch.size=262144", "linger.ms=1000");
+    }
+
+    @Test
+    @DisplayName("1,000 topics that are created, described and deleted with one request each")
+    void manyTopics() throws Exception {
+        var names = names(1_000).toList();
+
+        admin.createTopics(names.stream().map(name -> new NewTopic(name, 2, (short) 1)).toList()).all().get();
+
+        assertThat(admin.describeTopics(names).allTopicNames().get()).hasSize(1_000);
+        admin.deleteTopics(names).all().get();
+    }
+
+    @Test
+    @DisplayName("5,000 groups with 30 offsets each")
+    void manyGroups() throws Exception {
+        var offsets = partitions(30).stream().collect(toMap(partition -> partition, _ -> new OffsetAndMetadata(0)));
+
+        for (var commit : names(5_000).map(group -> admin.alterConsumerGroupOffsets(group, offsets).all()).toList()) {
+            commit.get();
+        }
+    }
+
+    @Test
+    @DisplayName("a member that names 5,000 topics, and one whose regular expression lists 500")
+    void largeSubscriptions() {
+        try (var classic = consumer("group.id=by-names", "allow.auto.create.topics=false");
+                var newer = consumer("group.id=by-pattern", "group.protocol=consumer")) {
+            classic.subscribe(Stream.concat(Stream.of("wide"), names(5_000)).toList());
+            newer.subscribe(new SubscriptionPattern(names(500).collect(joining("|", "wide|", ""))));
+
+            List.of(classic, newer).forEach(member -> await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                member.poll(Duration.ofMillis(100));
+                return member.assignment().size() == PARTITIONS;
+            }));
+        }
+    }
+
+    @Test
+    @DisplayName("30 consumers that each wait for records in 1,000 partitions")
+    void waitingConsumers() {
+        var consumers = Stream.generate(OrdinaryUseCheck::consumer).limit(30).toList();
+        for (var consumer : consumers) {
+            consumer.assign(partitions(PARTITIONS));
+            consumer.position(new TopicPartition("wide", 0));
+            consumer.poll(Duration.ZERO);
+        }
+
+        send(1, _ -> new ProducerRecord<>("wide", 0, null, new byte[1]));
+
+        assertThat(consumers).allSatisfy(consumer -> assertThat(consumer.poll(PATIENCE)).hasSize(1));
+        consumers.parallelStream().forEach(KafkaConsumer::close);
+    }
+
+    @Test
+    @DisplayName("four share groups on 1,000 partitions")
+    void shareGroups() {
+        var workers = names(4).map(group -> new KafkaShareConsumer<>(settings("group.id=jobs-" + group),
+                new ByteArrayDeserializer(), new ByteArrayDeserializer())).toList();
+        workers.forEach(worker -> worker.subscribe(List.of("wide")));
+
+        for (var worker : workers) {
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                send(1, _ -> new ProducerRecord<>("wide", PARTITIONS - 1, null, new byte[1]));
+                return !worker.poll(Duration.ofSeconds(1)).isEmpty();
+            });
+        }
+        workers.forEach(KafkaShareConsumer::close);
+    }
+
+    private static void send(int count, IntFunction<ProducerRecord<byte[], byte[]>> record, String... settings) {
+        var results = new ArrayList<Future<?>>();
+        try (var producer = new KafkaProducer<>(settings(settings), new ByteArraySerializer(), new ByteArraySerializer())) {
+            IntStream.range(0, count).forEach(index -> results.add(producer.send(record.apply(index))));
+        }
+        assertThat(results).allSatisfy(Future::get);
+    }
+
+    private static KafkaConsumer<byte[], byte[]> consumer(String... settings) {
+        return new KafkaConsumer<>(settings(settings), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    private static Map<String, Object> settings(String... lines) {
+        var settings = new HashMap<String, Object>(Map.of("bootstrap.servers", address));
+        Stream.of(lines).map(line -> line.split("=")).forEach(parts -> settings.put(parts[0], parts[1]));
+        return settings;
+    }
+
+    private static List<TopicPartition> partitions(int count) {
+        return IntStream.range(0, count).mapToObj(index -> new TopicPartition("wide", index)).toList();
+    }
+
+    private static Stream<String> names(int count) {
+        return IntStream.range(0, count).mapToObj("shipping-containers-readings-%05d"::formatted);
+    }
+}
