@@ -16,14 +16,14 @@ public final class Bench {
             .flatMap(List::stream).collect(Collectors.toMap(scenario -> "size-" + scenario.name(), scenario -> scenario)));
     private static final String USAGE =
             "usage: bench.sh [--jar JAR] [--before JAR] [--port FIRST] [--only kafka|ours] [PART[=SECONDS]]...\n"
-            + "parts: one codecs start tls three failover kills partitions queue idle-10 idle-3000 kills-3000,\n"
+            + "parts: one codecs other start tls three failover kills partitions queue idle-10 idle-3000 kills-3000,\n"
             + "sizes, or some of them: " + String.join(" ", SCENARIOS.keySet()) + ",\n"
             + "and with --before: change-one change-three";
     private static final Map<String, Integer> SECONDS = Map.ofEntries(Map.entry("one", 180), Map.entry("start", 20),
             Map.entry("tls", 45), Map.entry("three", 60), Map.entry("failover", 55), Map.entry("kills", 30),
             Map.entry("partitions", 90), Map.entry("queue", 120), Map.entry("idle-10", 120), Map.entry("idle-3000", 240),
             Map.entry("kills-3000", 90), Map.entry("change-one", 110), Map.entry("change-three", 180),
-            Map.entry("codecs", 180));
+            Map.entry("codecs", 180), Map.entry("other", 90));
     private static final Map<String, String> OPTIONS = new HashMap<>(Map.of("--port", "21000", "--before", "", "--only", "",
             "--jar", HOME.resolveSibling("target/mini-broker.jar").toString()));
     private static final int MIB = 1 << 20;
@@ -95,6 +95,7 @@ public final class Bench {
             switch (part) {
                 case "one" -> oneBroker();
                 case "codecs" -> codecs();
+                case "other" -> otherSizes();
                 case "start" -> start();
                 case "tls" -> tls();
                 case "three" -> threeBrokers();
@@ -124,31 +125,52 @@ public final class Bench {
 
     private void oneBroker() throws Exception {
         var both = warm(kafkaAndOurs(1, false), 30_000);
-        var limit = new Limit(WORK, ports());
-        running.add(limit);
-        rounds.add("CPU s/GiB, 1 KiB records, one partition, batches of 16 KiB", both,
-                load -> load.write(32 * MIB, 1024, 1, 16_384, "none"), () -> limit.write(32 * MIB, 16_384));
-        rounds.add("CPU s/GiB, 1 KiB records, six partitions, batches of 64 KiB", both,
-                load -> load.write(32 * MIB, 1024, 6, 65_536, "none"), () -> limit.write(32 * MIB, 65_536));
-        rounds.add("CPU s/GiB, 100-byte records, six partitions, batches of 16 KiB", both,
-                load -> load.write(16 * MIB, 100, 6, 16_384, "none"), () -> limit.write(16 * MIB, 16_384));
-        rounds.add("CPU s/GiB, 1 KiB records, compressed with lz4", both, load -> load.write(32 * MIB, 1024, 6, 65_536, "lz4"));
+        var limit = newLimit();
+        addWrite("1 KiB records, one partition, batches of 16 KiB", both, limit, new Writes(32, 1024, 1, 16_384, "none"));
+        addWrite("1 KiB records, six partitions, batches of 64 KiB", both, limit, new Writes(32, 1024, 6, 65_536, "none"));
+        addWrite("100-byte records, six partitions, batches of 16 KiB", both, limit, new Writes(16, 100, 6, 16_384, "none"));
+        addWrite("1 KiB records, compressed with lz4", both, limit, new Writes(32, 1024, 6, 65_536, "lz4"));
         rounds.add("CPU s/GiB, reading 1 KiB records", both, load -> load.read(128 * MIB), () -> limit.read(128 * MIB));
         rounds.add("ms from sending to receiving a record, 99th percentile", both, load -> load.latency(300));
         rounds.add("CPU ms for a transaction of 100 records", both, load -> load.transactions(20));
-        rounds.afterEach(limit::deleteWritten);
         playWarm(both);
     }
 
     private void codecs() throws Exception {
         var both = warm(kafkaAndOurs(1, false), 30_000);
+        var limit = newLimit();
         for (var codec : List.of("gzip", "snappy", "lz4", "zstd")) {
-            rounds.add("CPU s/GiB, %s, batches of 2 KiB".formatted(codec), both,
-                    load -> load.write(2 * MIB, 100, 6, 2048, codec));
-            rounds.add("CPU s/GiB, %s, batches of 64 KiB".formatted(codec), both,
-                    load -> load.write(8 * MIB, 1024, 6, 65_536, codec));
+            addWrite(codec + ", batches of 2 KiB", both, limit, new Writes(2, 100, 6, 2048, codec));
+            addWrite(codec + ", batches of 64 KiB", both, limit, new Writes(8, 1024, 6, 65_536, codec));
         }
         playWarm(both);
+    }
+
+    /** Sizes that nobody profiles, to see whether a gain is general. */
+    private void otherSizes() throws Exception {
+        var both = warm(kafkaAndOurs(1, false), 30_000);
+        var limit = newLimit();
+        for (var writes : List.of(new Writes(8, 40, 3, 30_000, "none"), new Writes(32, 7000, 4, 200_000, "none"),
+                new Writes(8, 350, 2, 10_000, "lz4"), new Writes(16, 3000, 5, 120_000, "zstd"))) {
+            addWrite("%d-byte records, batches of %d bytes, codec %s".formatted(writes.valueBytes(), writes.batchBytes(),
+                    writes.codec()), both, limit, writes);
+        }
+        playWarm(both);
+    }
+
+    private record Writes(int mib, int valueBytes, int partitions, int batchBytes, String codec) {}
+
+    private void addWrite(String label, List<Load> both, Limit limit, Writes each) {
+        rounds.add("CPU s/GiB, " + label, both,
+                load -> load.write(each.mib() * MIB, each.valueBytes(), each.partitions(), each.batchBytes(), each.codec()),
+                () -> limit.write(each.mib() * MIB, each.valueBytes(), each.batchBytes(), each.codec()));
+    }
+
+    private Limit newLimit() throws Exception {
+        var limit = new Limit(WORK, ports());
+        running.add(limit);
+        rounds.afterEach(limit::deleteWritten);
+        return limit;
     }
 
     private void tls() throws Exception {

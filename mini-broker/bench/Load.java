@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,7 +34,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * missing. Topics and connections are ready before the measuring begins.
  */
 final class Load implements AutoCloseable {
-    private static final Map<Integer, List<byte[]>> VALUES = Map.of(100, values(100), 1024, values(1024));
+    private static final Map<Integer, List<byte[]>> VALUES = new ConcurrentHashMap<>();       // by their size
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration SESSION = Duration.ofSeconds(5);     // our followers name all their partitions this often
 
@@ -354,7 +355,7 @@ final class Load implements AutoCloseable {
     }
 
     private static void send(KafkaProducer<byte[], byte[]> producer, String topic, int count, int valueBytes) throws Exception {
-        var values = VALUES.get(valueBytes);
+        var values = values(valueBytes);
         var failure = new AtomicReference<Exception>();
         for (int i = 0; i < count && failure.get() == null; i++) {
             producer.send(new ProducerRecord<>(topic, values.get(i % values.size())),
@@ -410,11 +411,15 @@ final class Load implements AutoCloseable {
     }
 
     private static ProducerRecord<byte[], byte[]> record(String topic, int partition) {
-        return new ProducerRecord<>(topic, partition, null, VALUES.get(100).get(0));
+        return new ProducerRecord<>(topic, partition, null, values(100).get(0));
     }
 
     /** Returns texts that look like JSON, so that they compress like real records. */
-    private static List<byte[]> values(int bytes) {
+    static List<byte[]> values(int bytes) {
+        return VALUES.computeIfAbsent(bytes, Load::newValues);
+    }
+
+    private static List<byte[]> newValues(int bytes) {
         var random = new Random(42);
         var words = "order payment customer shipped pending region eu-west checkout session cart".split(" ");
         return IntStream.range(0, 2000).mapToObj(i -> {
