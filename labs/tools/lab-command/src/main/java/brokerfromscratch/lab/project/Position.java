@@ -73,12 +73,15 @@ public final class Position {
     }
 
     /**
-     * Returns true if a file lacks only pieces that a newer release has added to earlier steps. Other files may be past their
-     * part of that addition, and this one wouldn't compile if it alone caught up.
+     * Returns true if a file lacks only pieces that a newer release has added, beginning in an earlier step. Other files may be
+     * past their part of that addition, and this one wouldn't compile if it alone caught up.
      */
     private boolean lacksOnlyLaterAdditions(int count, String path, Set<String> newer) {
-        return isRecorded && count < countAt(path, step) && pieces.get(path).subList(count, countAt(path, step)).stream()
-            .allMatch(piece -> newer.contains(piece.id()) && !Stop.of(piece).equals(step));
+        if (!isRecorded || count >= countAt(path, step)) {
+            return false;
+        }
+        var lacking = pieces.get(path).subList(count, countAt(path, step));
+        return !Stop.of(lacking.getFirst()).equals(step) && lacking.stream().allMatch(piece -> newer.contains(piece.id()));
     }
 
     /** @param newer the ids of the pieces that were added or changed after the project's release */
