@@ -63,7 +63,8 @@ public final class Build {
         try (var lock = lock(root, "build")) {
             var stamp = Stamp.ofJars(root);
             if (!stamp.isCurrent()) {
-                try (var caches = lockOfCaches(root); var _ = caches.lock()) {
+                try (var caches = lockOfCaches(root)) {
+                    await(caches, "The last command is still saving its caches. Waiting for it ...");
                     build(goal);
                 }
                 stamp.save(jars().map(File::toPath).toList());
@@ -74,11 +75,15 @@ public final class Build {
     /** Waits until no other terminal holds the lock of this name. Closing the returned channel releases it. */
     public static FileChannel lock(Path root, String name) throws IOException {
         var lock = lockFile(root, name);
+        await(lock, "Another terminal is building. Waiting for it ...");
+        return lock;
+    }
+
+    private static void await(FileChannel lock, String message) throws IOException {
         if (lock.tryLock() == null) {
-            say("Another terminal is building. Waiting for it ...");
+            say(message);
             lock.lock();
         }
-        return lock;
     }
 
     /** The process that makes AOT caches locks this file. It has the jars open, so Windows couldn't replace them meanwhile. */

@@ -52,7 +52,7 @@ final class CheckSession {
             stop(new Problem(Kind.CANNOT_BEGIN, List.of(e.toString().replaceFirst("^.*UncheckedIOException: ", ""),
                 "Does it exist, and can you read and write it? Is the disk full?")));
         }
-        send.accept(new RunnerMessage.Over(true, RunnerHeap.hasRoom()));
+        send.accept(new RunnerMessage.Over(true, RunnerHeap.hasRoom() && !LiveThreads.hasBusyVirtualThread()));
     }
 
     private void stop(Problem problem) {

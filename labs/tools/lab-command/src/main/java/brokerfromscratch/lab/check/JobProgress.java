@@ -181,7 +181,7 @@ final class JobProgress {
             ended(checks.get(running).ended(Status.FAILED, lastWords).suspecting(RunnerHeap.SUSPICION), process);
         } else if (running != null) {
             var failed = checks.get(running).ended(Status.FAILED, "the process running your code exited (" + lastWords + ")");
-            ended(failed.suspecting("Is Runtime.halt called somewhere?"), process);
+            ended(failed.suspecting("Is System.exit or Runtime.halt called somewhere?"), process);
         } else if (isOver) {
             throw NotJudged.broken("its process exited between two checks (" + lastWords + ")");
         }

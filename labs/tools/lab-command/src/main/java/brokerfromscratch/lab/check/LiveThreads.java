@@ -1,10 +1,12 @@
 package brokerfromscratch.lab.check;
 
+import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import jdk.management.VirtualThreadSchedulerMXBean;
 
 /** The threads that were running at one time, to find those that were started later and not stopped. */
 record LiveThreads(Set<Thread> threads) {
@@ -16,6 +18,11 @@ record LiveThreads(Set<Thread> threads) {
         var found = new Thread[group.activeCount() * 2 + 16];
         var count = group.enumerate(found);
         return new LiveThreads(new HashSet<>(Arrays.asList(found).subList(0, count)));
+    }
+
+    /** Returns true if a virtual thread is running. Java lists none of them, so such a process can only be replaced. */
+    static boolean hasBusyVirtualThread() {
+        return ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).getMountedVirtualThreadCount() > 0;
     }
 
     /** Returns a thread of the learner's code that was started since then and is still running. */
