@@ -43,7 +43,8 @@ final class SharePartition {
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
-    private Span next;                                              // likewise
+    private Span together;                                          // likewise
+    private Span alone;                                             // likewise
     private int stateEpoch;
     private boolean isReading;
     private boolean hasReportedDisk;
@@ -147,7 +148,8 @@ final class SharePartition {
                 pause(range);
             }
         }
-        next = state.nextToDeliver(options.limits(), paused::contains);
+        together = state.nextTogether(options.limits());
+        alone = state.nextAlone(options.limits(), paused::contains);
         var firstExpiryMs = state.locks().mapToLong(Lock::untilMs).min().orElse(Long.MAX_VALUE);
         if (firstExpiryMs < timerMs) {
             cancelTimer();
@@ -162,14 +164,14 @@ final class SharePartition {
 
     /**
      * Holds back records that have failed again, for a random time. A poll joins the responses of all leaders, so otherwise a
-     * poison pill would keep arriving together with the same record of another broker. Other records don't wait.
+     * poison pill would keep arriving together with the same record of another broker.
      */
     private void pause(RecordRange failed) {
         var offsets = LongStream.range(failed.first(), failed.end()).boxed().toList();
         paused.addAll(offsets);
         leader.loop().schedule(leader.random().nextInt(LONGEST_PAUSE_MS), () -> {
             offsets.forEach(paused::remove);
-            next = state.nextToDeliver(options.limits(), paused::contains);
+            alone = state.nextAlone(options.limits(), paused::contains);
             leader.wakeSoon(partition);
         });
     }
@@ -179,7 +181,8 @@ final class SharePartition {
     /** Returns false if {@link #acquire} would certainly change nothing. Reads the stored state if necessary. */
     boolean mayHaveRecords() {
         var offsets = hosted.log().offsets();
-        return prepare() && (next.first() < offsets.logStartOffset() || next.first() < Math.min(next.end(), upToOffset(offsets)));
+        return prepare() && (together.first() < offsets.logStartOffset() || together.hasOffsetBefore(upToOffset(offsets))
+                || alone.hasOffsetBefore(upToOffset(offsets)));
     }
 
     private long upToOffset(LogOffsets offsets) {
@@ -188,7 +191,7 @@ final class SharePartition {
 
     /**
      * Locks records for a member. The caller must {@link #confirm} the result before it sends it. A record that comes alone
-     * waits for a response that has nothing else.
+     * waits until no others are available, and for a response that has nothing else.
      */
     Optional<Delivery> acquire(String memberId, Room room) throws IOException {
         if (!prepare()) {
@@ -196,14 +199,15 @@ final class SharePartition {
         }
         var before = state;
         var offsets = hosted.log().offsets();
-        if (next.first() < offsets.logStartOffset()) {
-            skipped.deleted(next.first(), offsets.logStartOffset(), state.available(next.first(), offsets.logStartOffset()));
-            records.skip(next.first(), offsets.logStartOffset());
+        var first = Math.min(together.first(), alone.first());
+        if (first < offsets.logStartOffset()) {
+            skipped.deleted(first, offsets.logStartOffset(), state.available(first, offsets.logStartOffset()));
+            records.skip(first, offsets.logStartOffset());
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var mustWait = !room.isUnused() && state.comesAloneAt(next.first(), options.limits());
-        var delivery = !mustWait && next.first() < Math.min(next.end(), upToOffset) ? acquire(newLock(memberId), room, upToOffset)
+        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? alone : together;
+        var delivery = next.hasOffsetBefore(upToOffset) ? acquire(newLock(memberId), next, room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
             storeIfNot(before);
@@ -211,7 +215,7 @@ final class SharePartition {
         return delivery;
     }
 
-    private Optional<Delivery> acquire(Lock lock, Room room, long upToOffset) throws IOException {
+    private Optional<Delivery> acquire(Lock lock, Span next, Room room, long upToOffset) throws IOException {
         try {
             var delivery = new ShareReader(hosted.log(), records, next, options.readsCommitted(),
                     (first, end) -> skipped.compacted(first, end, state.available(first, end))).acquire(lock, room, upToOffset);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +27,11 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     static final int FIRST_LONE_DELIVERY = 3;
 
     /** The offsets from {@code first} to before {@code end}. */
-    record Span(long first, long end) {}
+    record Span(long first, long end) {
+        boolean hasOffsetBefore(long offset) {
+            return first < Math.min(end, offset);
+        }
+    }
 
     public ShareState {
         var end = startOffset;
@@ -84,41 +89,37 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
         return ranges.stream().map(RecordRange::lock).filter(Objects::nonNull);
     }
 
-    /**
-     * Returns the offsets from which the next fetch takes its records. One that {@link #comesAlone} has no other record, because
-     * it may crash each worker (a poison pill), and would use up their deliveries.
-     *
-     * @param isPaused tells which of those must not be delivered yet
-     */
-    Span nextToDeliver(ShareLimits limits, LongPredicate isPaused) {
+    /** Returns the offsets from which the next fetch takes its records, unless they {@link #comesAlone come alone}. */
+    Span nextTogether(ShareLimits limits) {
         var first = startOffset;
         var end = startOffset + limits.window();
         for (var range : ranges) {
-            if (range.state() != RecordState.AVAILABLE) {
-                first = range.first() == first ? range.end() : first;
-            } else if (comesAlone(range.deliveries() + 1, limits)) {
-                if (first < range.first()) {
-                    return new Span(first, Math.min(end, range.first()));
-                }
-                while (first < range.end() && isPaused.test(first)) {
-                    first++;
-                }
-                if (first < range.end()) {
-                    return new Span(first, Math.min(end, first + 1));
-                }
+            if (range.first() > first && isWaitingAlone(range, limits)) {
+                return new Span(first, Math.min(end, range.first()));
+            } else if (range.first() == first && (range.state() != RecordState.AVAILABLE || isWaitingAlone(range, limits))) {
+                first = range.end();
             }
         }
         return new Span(first, end);
     }
 
-    /** Returns true from the third delivery on, and for the last one. From the second, a short outage would cost too much. */
+    /** Returns the first record that comes alone and isn't paused, or an empty span. */
+    Span nextAlone(ShareLimits limits, LongPredicate isPaused) {
+        var end = startOffset + limits.window();
+        var first = ranges.stream().filter(range -> isWaitingAlone(range, limits))
+                .flatMapToLong(range -> LongStream.range(range.first(), range.end())).filter(isPaused.negate()).findFirst();
+        return new Span(first.orElse(MAX_OFFSET), Math.min(end, first.orElse(MAX_OFFSET) + 1));
+    }
+
+    /**
+     * Returns true from the third delivery on, and for the last one. Such a record may crash each worker (a poison pill), and
+     * would use up the deliveries of others. From the second delivery, a short outage would cost too much.
+     */
     static boolean comesAlone(int delivery, ShareLimits limits) {
         return delivery >= Math.min(FIRST_LONE_DELIVERY, limits.deliveries());
     }
 
-    /** Returns true if the record at this offset is available, and its next delivery comes alone. */
-    boolean comesAloneAt(long offset, ShareLimits limits) {
-        return count(offset, offset + 1,
-                range -> range.state() == RecordState.AVAILABLE && comesAlone(range.deliveries() + 1, limits)) > 0;
+    private static boolean isWaitingAlone(RecordRange range, ShareLimits limits) {
+        return range.state() == RecordState.AVAILABLE && comesAlone(range.deliveries() + 1, limits);
     }
 }

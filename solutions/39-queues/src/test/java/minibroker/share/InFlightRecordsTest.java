@@ -92,17 +92,18 @@ class InFlightRecordsTest {
     }
 
     @Test
-    @DisplayName("get their third delivery alone, and let others pass while they are paused")
+    @DisplayName("get their third delivery alone, and let others pass")
     void thirdDeliveryIsAlone() {
         for (int i = 0; i < 2; i++) {
             records.acquire(ANN, 2, 4, 2);
             records.release(ANN::equals);
         }
-        assertThat(records.state().nextToDeliver(LIMITS, _ -> false)).isEqualTo(new Span(0, 2));
+        assertThat(records.state().nextTogether(LIMITS)).isEqualTo(new Span(0, 2));
         records.acquire(ANN, 0, 2, 2);
-        assertThat(records.state().nextToDeliver(LIMITS, _ -> false)).isEqualTo(new Span(2, 3));
-        assertThat(records.state().nextToDeliver(LIMITS, offset -> offset == 2)).isEqualTo(new Span(3, 4));
-        assertThat(records.state().nextToDeliver(LIMITS, _ -> true)).isEqualTo(new Span(4, LIMITS.window()));
+        assertThat(records.state().nextTogether(LIMITS)).isEqualTo(new Span(4, LIMITS.window()));
+        assertThat(records.state().nextAlone(LIMITS, _ -> false)).isEqualTo(new Span(2, 3));
+        assertThat(records.state().nextAlone(LIMITS, offset -> offset == 2)).isEqualTo(new Span(3, 4));
+        assertThat(records.state().nextAlone(LIMITS, _ -> true).hasOffsetBefore(Long.MAX_VALUE)).isFalse();
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -143,6 +144,15 @@ class OrdinaryUseCheck {
             await().atMost(PATIENCE).pollInSameThread().until(() -> {
                 send(1, _ -> new ProducerRecord<>("wide", PARTITIONS - 1, null, new byte[1]));
                 return !worker.poll(Duration.ofSeconds(1)).isEmpty();
+            });
+        }
+        send(PARTITIONS, index -> new ProducerRecord<>("wide", index, null, new byte[1]), "batch.size=200");
+
+        for (var worker : workers) {
+            var served = new HashSet<TopicPartition>();
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                served.addAll(worker.poll(Duration.ofMillis(100)).partitions());
+                return served.size() == PARTITIONS;
             });
         }
         workers.forEach(KafkaShareConsumer::close);

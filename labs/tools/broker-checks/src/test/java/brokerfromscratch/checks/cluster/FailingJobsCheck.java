@@ -15,20 +15,22 @@ class FailingJobsCheck {
     private SimulatedQueue queue;
 
     @Test
-    @DisplayName("comes alone from its third delivery, after a pause in which new jobs pass it")
+    @DisplayName("comes alone from its third delivery, after a pause, and new jobs pass it")
     void thirdDelivery() {
         begin(5);
         queue.write(0, 2);
         assertThat(fetch(0, 3_000)).containsExactly("0x1", "1x1");
         release(0, 1);
         assertThat(fetch(0, 0)).containsExactly("0x2", "1x2");
-        queue.write(0, 2);
         release(0, 1);
+        assertThat(fetch(0, 0)).as("during the pause").isEmpty();
+        queue.cluster.simulation.runFor(1_000);
+        queue.write(0, 2);
 
         assertThat(fetch(0, 0)).containsExactly("2x1", "3x1");
         acknowledge(0, 2, 3, AcknowledgeType.ACCEPT);
 
-        assertThat(fetch(0, 1_000)).containsExactly("0x3");
+        assertThat(fetch(0, 0)).containsExactly("0x3");
     }
 
     @Test

@@ -45,7 +45,7 @@ class KeptJobsCheck {
     }
 
     @Test
-    @DisplayName("gets each last delivery in a response of its own, so that a poison pill takes no other job with it")
+    @DisplayName("gets each last delivery in a response of its own, and only when its partition has no other job")
     void poisonPill() {
         write(0, 2);
         write(1, 2);
@@ -54,7 +54,7 @@ class KeptJobsCheck {
         write(1, 1);
 
         assertThat(Stream.generate(this::fetch).limit(5))
-                .containsExactly(List.of("0x2"), List.of("1x2"), List.of("0x2"), List.of("1x2"), List.of("2x1"));
+                .containsExactly(List.of("0x2"), List.of("1x2"), List.of("2x1"), List.of("0x2"), List.of("1x2"));
     }
 
     @Test
