@@ -206,7 +206,8 @@ final class Membership {
                 partition -> partitions.find(partition).map(Partitions.Hosted::log).map(log -> LogHistory.of(log, epochs)));
         lifecycle.keepProposing(image -> Stream.of(eligible.due(image),
                 comparison.due(image, TimeUnit.NANOSECONDS.toMillis(context.env().clock().nanos())),
-                DeletedTopics.confirmations(image, metadata.nodeId())).flatMap(List::stream).toList());
+                partitions.isDeleting() ? List.<MetadataRecord>of() : DeletedTopics.confirmations(image, metadata.nodeId()))
+                .flatMap(List::stream).toList());
     }
 
     /** Notes the broker epoch in the data directories, so that a later start can recognise a copy from an earlier run. */

@@ -34,7 +34,7 @@ public final class DeletedTopics {
         return names(entries(image).getOrDefault(topicId.toString(), ""), brokerId) && image.topic(topicId).isEmpty();
     }
 
-    /** Returns the records with which a broker confirms some deletions. It must have looked at its folders since its start. */
+    /** Returns the records with which a broker confirms some deletions. It must have removed their folders. */
     public static List<MetadataRecord> confirmations(MetadataImage image, int brokerId) {
         return entries(image).entrySet().stream().filter(entry -> names(entry.getValue(), brokerId)).limit(MAX_CONFIRMATIONS)
                 .<MetadataRecord>map(entry -> {
@@ -43,14 +43,10 @@ public final class DeletedTopics {
                 }).toList();
     }
 
-    /** Returns the image that also remembers this topic. A single broker can't miss a deletion. */
+    /** Returns the image that also remembers this topic. Any broker may still have a replica that was moved away. */
     static MetadataImage add(MetadataImage image, Topic deleted) {
-        if (image.brokers().size() <= 1) {
-            return image;
-        }
         var number = Long.parseLong(entries(image).getOrDefault(COUNT, "0")) + 1;
-        var brokers = deleted.partitions().values().stream().flatMap(partition -> partition.replicas().stream())
-                .distinct().map(id -> "," + id).collect(Collectors.joining());
+        var brokers = image.brokers().keySet().stream().map(id -> "," + id).collect(Collectors.joining());
         var added = image.withConfig(RESOURCE, COUNT, Long.toString(number))
                 .withConfig(RESOURCE, deleted.id().toString(), number + brokers);
         return number % DELETIONS_PER_SEARCH == 0 ? forgetOld(added, number) : added;

@@ -23,22 +23,22 @@ class DeletedTopicsTest {
     @Test
     @DisplayName("is in a snapshot, in the form that release 25 stores, and no other id counts as deleted")
     void snapshot() {
-        var deleted = createAndDelete(2);
+        var deleted = createAndDelete(1);
 
         assertThat(image.toRecords()).contains(new ConfigRecord(ResourceKind.BROKER, "deleted-topics", "count", "1"),
-                new ConfigRecord(ResourceKind.BROKER, "deleted-topics", "AAAAAAAAAAEAAAAAAAAAAQ", "1,2"));
+                new ConfigRecord(ResourceKind.BROKER, "deleted-topics", "AAAAAAAAAAEAAAAAAAAAAQ", "1,1,12"));
         var loaded = MetadataImage.EMPTY;
         for (var record : image.toRecords()) {
             loaded = loaded.with(record);
         }
-        assertThat(DeletedTopics.awaits(loaded, deleted, 2)).isTrue();
-        assertThat(DeletedTopics.awaits(loaded, new Uuid(9, 9), 2)).isFalse();
+        assertThat(DeletedTopics.awaits(loaded, deleted, 12)).isTrue();
+        assertThat(DeletedTopics.awaits(loaded, new Uuid(9, 9), 12)).isFalse();
     }
 
     @Test
-    @DisplayName("is kept for each broker until it confirms, so that a backup that is put back later stays")
+    @DisplayName("is kept for each broker, even without a replica, until it confirms, so that a backup that is put back later stays")
     void confirmed() {
-        var deleted = createAndDelete(12, 1);
+        var deleted = createAndDelete(1);
 
         DeletedTopics.confirmations(image, 1).forEach(record -> image = image.with(record));
         assertThat(List.of(1, 2, 12)).filteredOn(broker -> DeletedTopics.awaits(image, deleted, broker)).containsExactly(12);
@@ -46,15 +46,6 @@ class DeletedTopicsTest {
 
         DeletedTopics.confirmations(image, 12).forEach(record -> image = image.with(record));
         assertThat(image.configOf(ResourceKind.BROKER, "deleted-topics")).containsOnlyKeys("count");
-    }
-
-    @Test
-    @DisplayName("isn't kept for a single broker, which can't miss a deletion")
-    void alone() {
-        image = MetadataImage.EMPTY.with(new RegisterBrokerRecord(1, 7, Map.of(), null));
-        var deleted = createAndDelete(1);
-
-        assertThat(DeletedTopics.awaits(image, deleted, 1)).isFalse();
     }
 
     @Test
@@ -69,11 +60,10 @@ class DeletedTopicsTest {
         assertThat(DeletedTopics.awaits(image, new Uuid(1, 101), 1)).isTrue();
     }
 
-    private Uuid createAndDelete(Integer... brokers) {
+    private Uuid createAndDelete(int broker) {
         var id = new Uuid(1, ++topics);
         image = image.with(new TopicRecord("readings", id))
-                .with(new PartitionRecord(id, 0, List.of(brokers), List.of(brokers), brokers[0], 0, 0))
-                .with(new RemoveTopicRecord(id));
+                .with(new PartitionRecord(id, 0, List.of(broker), List.of(broker), broker, 0, 0)).with(new RemoveTopicRecord(id));
         return id;
     }
 }

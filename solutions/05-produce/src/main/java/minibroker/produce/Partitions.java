@@ -172,6 +172,11 @@ public final class Partitions implements PartitionListener {
         }
     }
 
+    /** Returns true while the logs of partitions that are gone wait for their deletion. */
+    public boolean isDeleting() {
+        return !undeleted.isEmpty();
+    }
+
     /** Deletes the logs that still wait for that. Call this before a shutdown, or they stay until the next start. */
     public void finishDeletions() {
         undeleted.deleteAllNow();

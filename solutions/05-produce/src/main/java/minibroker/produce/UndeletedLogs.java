@@ -29,6 +29,10 @@ final class UndeletedLogs {
         pacer.run(() -> deleteNow(partition.topicPartition()));
     }
 
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
     /** Deletes the log with this name if it is waiting for that, so that a new log can have its folder. */
     void deleteNow(TopicPartition name) {
         var partition = waiting.remove(name);
