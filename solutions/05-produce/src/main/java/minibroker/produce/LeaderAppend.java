@@ -142,7 +142,8 @@ public final class LeaderAppend {
                 }
                 batches = recompressed.get();
             } catch (MalformedBatchException e) {
-                return new AppendResult.Refused(Errors.INVALID_RECORD, e.getMessage());
+                return new AppendResult.Refused(e.lacksLibrary() ? Errors.UNKNOWN_SERVER_ERROR : Errors.INVALID_RECORD,
+                        e.getMessage());
             }
         }
         return hosted.log().append(batches, attempt.origin(), hosted.leaderEpoch(), clock.wallMs());
