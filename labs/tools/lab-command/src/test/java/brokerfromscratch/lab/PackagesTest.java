@@ -14,12 +14,14 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The packages of the lab command")
 class PackagesTest {
     private static final String ROOT = "brokerfromscratch.lab";
+    private static final String CLASS = ROOT + ".classroom";
 
     /** From the bottom; {@code package-info} of the first one describes them. */
     private static final List<String> LAYERS = List.of(ROOT, ROOT + ".steps", ROOT + ".marks", ROOT + ".pieces",
         ROOT + ".project", ROOT + ".slips", ROOT + ".check", ROOT + ".rules",
         ROOT + ".course", ROOT + ".tasks", ROOT + ".screen", ROOT + ".demo", ROOT + ".sites", ROOT + ".explore",
-        ROOT + ".learner", ROOT + ".publish", ROOT + ".classroom", ROOT + ".pages", ROOT + ".main");
+        ROOT + ".learner", ROOT + ".publish", CLASS + ".common", CLASS + ".platforms", CLASS + ".collecting",
+        CLASS + ".running", CLASS + ".deciding", CLASS + ".book", CLASS + ".showing", CLASS, ROOT + ".pages", ROOT + ".main");
 
     private static final JavaClasses ALL = new ClassFileImporter()
         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(ROOT);

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 public final class CheckEngine implements AutoCloseable {
     static final long LIMIT_MS = 10_000;
 
-    private final LabClassPath classPath;
     private final Path commandJar;
     private final Path folder;
     private final long limitMs;
@@ -32,6 +31,7 @@ public final class CheckEngine implements AutoCloseable {
     private RunnerProcess inUse;                            // guarded by this; null between jobs
     private volatile boolean isAbandoned;
     private volatile Sandbox sandbox = Sandbox.NONE;
+    private volatile LabClassPath classPath;
 
     /**
      * @param commandJar  this command's own classes, without third-party ones
@@ -95,7 +95,9 @@ public final class CheckEngine implements AutoCloseable {
         progress.takeOver(passed);
         isAbandoned = false;
         if (sandbox.isOn()) {
-            var given = Stream.of(job.sources(), job.finished(), job.checks(), job.signatures(),
+            var isProgram = job.judge() instanceof OutsideRun;      // it could start our broker in place of its own
+            classPath = isProgram ? classPath.withoutBroker() : classPath;
+            var given = Stream.of(job.sources(), isProgram ? null : job.finished(), job.checks(), job.signatures(),
                 job.work().resolve(WorkLock.FILE));
             sandbox = sandbox.writing(job.work()).reading(given.filter(Objects::nonNull).toList());
         }

@@ -102,6 +102,12 @@ public record LabClassPath(List<Path> thirdParty, List<Path> ours) {
         return upTo;
     }
 
+    /** Leaves out our broker. Of the finished labs, checks that judge from outside need only the event loop and word count. */
+    LabClassPath withoutBroker() {
+        return new LabClassPath(thirdParty, ours.stream().filter(jar -> !jar.getFileName().toString().startsWith("mini-broker-")
+            && LAYER.matcher(jar.toString()).results().allMatch(layer -> layer.group(1).matches("00|12"))).toList());
+    }
+
     /** Returns what a learner's own broker may use: kafka-clients, with its codecs and a logger. */
     public List<Path> forOwnBroker() {
         return thirdParty.stream()

@@ -2,23 +2,28 @@ package brokerfromscratch.lab.check;
 
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.LabException;
+import com.sun.security.auth.module.UnixSystem;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * Confines somebody else's code with bubblewrap. It sees the JDK, the system's libraries, {@code /bin/sh} for pausing a broker,
@@ -33,17 +38,28 @@ public final class Sandbox {
     /** For the learner's own code, and for trusted code. */
     public static final Sandbox NONE = new Sandbox(null, new TreeMap<>());
 
-    public static final String INSTALL = "On Linux, install bubblewrap, for example with: sudo apt install bubblewrap";
-
     /** Where the confined process finds its standard input and output. Its own are empty, and go to its standard error. */
     static final List<String> PIPES = List.of("/proc/self/fd/3", "/proc/self/fd/4");
 
-    private static final String MOVE_PIPES = "exec \"$@\" 3<&0 4>&1 0</dev/null 1>&2";
+    /** Also provides what any computer has in {@code /etc}: a name for the loopback, and one for the user. */
+    private static final String START = """
+        exec "$@" 3<&0 4>&1 0</dev/null 1>&2 5<<HOSTS 6<<NAMES 7<<USERS
+        127.0.0.1 localhost
+        ::1 localhost
+        HOSTS
+        hosts: files
+        passwd: files
+        NAMES
+        student:x:%d:0::/tmp:/bin/sh
+        USERS
+        """;
+    private static final Pattern INCLUDE = Pattern.compile("(?m)^\\s*include\\s+(/.*\\S)");
     private static final String READ = "--ro-bind-try";
     private static final String WRITE = "--bind";
     private static final List<String> ISOLATION = List.of("--unshare-all", "--cap-drop", "ALL", "--new-session",
         "--die-with-parent", "--hostname", "localhost", "--setenv", "LC_ALL", "C.UTF-8", "--proc", "/proc", "--dev", "/dev",
-        "--tmpfs", "/tmp");
+        "--tmpfs", "/tmp", "--ro-bind-data", "5", "/etc/hosts", "--ro-bind-data", "6",
+        "/etc/nsswitch.conf", "--ro-bind-data", "7", "/etc/passwd");
     private static final List<String> SYSTEM = List.of("/bin/sh", "/etc/ld.so.cache", "/lib", "/lib64", "/usr/lib", "/usr/lib64");
     /** For {@code --die-with-parent}, the parent is the thread that has started the process. This one never ends. */
     private static final Executor PARENT = Executors.newSingleThreadExecutor(task -> {
@@ -63,7 +79,7 @@ public final class Sandbox {
     /**
      * Returns a sandbox in which Java has just started.
      *
-     * @throws LabException with the reason, if this computer has none
+     * @throws LabException with the reason and the remedy, if this computer has none
      */
     public static Sandbox find() throws IOException {
         return find(System.getenv().getOrDefault("PATH", ""));
@@ -71,15 +87,26 @@ public final class Sandbox {
 
     static Sandbox find(String searchPath) throws IOException {
         if (!System.getProperty("os.name").equals("Linux")) {
-            throw new LabException("it needs Linux");
+            throw new LabException("it needs Linux.");
         }
-        var sandbox = new Sandbox(bwrapIn(searchPath).orElseThrow(() -> new LabException("bubblewrap isn't installed")),
-            new TreeMap<>()).reading(SYSTEM.stream().map(Path::of).toList()).reading(jdk());
-        var trial = Processes.run(sandbox.builder(Processes.java("-version"), Path.of("/")));
+        var bwrap = bwrapIn(searchPath).orElseThrow(() ->
+            new LabException("bubblewrap isn't installed. Install it, for example with: sudo apt install bubblewrap"));
+        var sandbox = new Sandbox(bwrap, new TreeMap<>()).reading(SYSTEM.stream().map(Path::of).toList());
+        sandbox.require(List.of("/bin/sh", "-c", ":"), "the system forbids it (%s). Allow user namespaces for bwrap; on Ubuntu, "
+            + "an administrator does that with an AppArmor profile.");
+        var withJava = sandbox.reading(jdk());
+        // A JVM reads its security settings only when it needs them, as it does to make a temporary file.
+        withJava.require(Processes.java("-XshowSettings:security:providers", "-version"), "this JDK doesn't work in it, probably "
+            + "because it needs files outside its folder (%s). Set JAVA_HOME to one that doesn't, such as Eclipse Temurin.");
+        return withJava;
+    }
+
+    private void require(List<String> command, String otherwise) throws IOException {
+        var trial = Processes.run(builder(command, Path.of("/")));
         if (trial.exitCode() != 0) {
-            throw new LabException("bubblewrap can't start Java: " + trial.output().lines().findFirst().orElse("no reason"));
+            throw new LabException(otherwise.formatted(trial.output().lines().filter(line -> !line.isBlank())
+                .min(Comparator.comparing(line -> !line.matches(".*(Error|Exception).*"))).orElse("no reason")));
         }
-        return sandbox;
     }
 
     private static Optional<Path> bwrapIn(String searchPath) {
@@ -87,20 +114,32 @@ public final class Sandbox {
             .filter(Path::isAbsolute).filter(Files::isExecutable).findFirst();
     }
 
-    /** A distribution keeps parts of its JDK elsewhere, such as the settings in {@code /etc}, and links to them. */
-    private static List<Path> jdk() throws IOException {
+    /** A distribution keeps parts of its JDK elsewhere, such as the settings in {@code /etc}, and links to or includes them. */
+    private static Set<Path> jdk() throws IOException {
         var home = Path.of(System.getProperty("java.home"));
-        var paths = new ArrayList<>(List.of(home));
-        try (var all = Files.walk(home)) {
-            for (var link : all.filter(Files::isSymbolicLink).toList()) {
-                paths.add(link.resolveSibling(Files.readSymbolicLink(link)).normalize());
-            }
+        var paths = new TreeSet<Path>();
+        addWithLinks(home, paths);
+        var settings = home.resolve("conf/security/java.security");
+        var text = Files.exists(settings) ? Files.readString(settings, StandardCharsets.ISO_8859_1) : "";
+        for (var included : INCLUDE.matcher(text).results().map(found -> found.group(1)).toList()) {
+            addWithLinks(Path.of(included), paths);
         }
-        return paths.stream().filter(path -> path.equals(home) || isElsewhere(path, home)).toList();
+        paths.removeIf(path -> !path.equals(home) && SYSTEM.stream().anyMatch(path::startsWith));
+        return paths;
     }
 
-    private static boolean isElsewhere(Path path, Path home) {
-        return Stream.concat(SYSTEM.stream().map(Path::of), Stream.of(home)).noneMatch(path::startsWith);
+    /** Adds a file or folder, and whatever the links in it lead to, even through further links. */
+    private static void addWithLinks(Path path, Set<Path> paths) throws IOException {
+        if (!Files.exists(path) || paths.stream().anyMatch(path::startsWith)) {
+            return;
+        }
+        paths.add(path);
+        var real = path.toRealPath();
+        try (var all = Files.walk(real)) {
+            for (var link : all.filter(Files::isSymbolicLink).toList()) {
+                addWithLinks(path.resolve(real.relativize(link)).resolveSibling(Files.readSymbolicLink(link)).normalize(), paths);
+            }
+        }
     }
 
     public boolean isOn() {
@@ -142,7 +181,7 @@ public final class Sandbox {
     }
 
     private ProcessBuilder builder(List<String> command, Path directory) {
-        var words = new ArrayList<>(List.of("/bin/sh", "-c", MOVE_PIPES, "sh", bwrap.toString()));
+        var words = new ArrayList<>(List.of("/bin/sh", "-c", START.formatted(new UnixSystem().getUid()), "sh", bwrap.toString()));
         words.addAll(ISOLATION);
         mounts.forEach((path, access) -> words.addAll(List.of(access, path.toString(), path.toString())));
         words.addAll(List.of("--remount-ro", "/", "--chdir", directory.toAbsolutePath().toString(), "--"));

@@ -9,6 +9,28 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Sandbox;
+import brokerfromscratch.lab.classroom.book.Backups;
+import brokerfromscratch.lab.classroom.book.GradeBook;
+import brokerfromscratch.lab.classroom.collecting.Inbox;
+import brokerfromscratch.lab.classroom.collecting.Intake;
+import brokerfromscratch.lab.classroom.collecting.Submission;
+import brokerfromscratch.lab.classroom.common.FullDisk;
+import brokerfromscratch.lab.classroom.deciding.Book;
+import brokerfromscratch.lab.classroom.deciding.Corrections;
+import brokerfromscratch.lab.classroom.deciding.LabRecord;
+import brokerfromscratch.lab.classroom.platforms.Roster;
+import brokerfromscratch.lab.classroom.platforms.RosterFile;
+import brokerfromscratch.lab.classroom.running.ExtraChecks;
+import brokerfromscratch.lab.classroom.running.Grade;
+import brokerfromscratch.lab.classroom.running.Grading;
+import brokerfromscratch.lab.classroom.running.LabScorer;
+import brokerfromscratch.lab.classroom.running.SubmissionRunner;
+import brokerfromscratch.lab.classroom.showing.Feedback;
+import brokerfromscratch.lab.classroom.showing.GradeSummary;
+import brokerfromscratch.lab.classroom.showing.GradeTable;
+import brokerfromscratch.lab.classroom.showing.MarksReport;
+import brokerfromscratch.lab.classroom.showing.OutputFiles;
+import brokerfromscratch.lab.classroom.showing.Publisher;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -21,7 +43,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,14 +58,15 @@ import picocli.CommandLine.Parameters;
     "It writes tables as CSV and as a page, with everyone's totals, plus one feedback page per person.",
     "The code runs in a sandbox, which needs Linux and bubblewrap. Without one, nothing runs unless you add --trust.",
     "Each submission runs in its own process, with 256 MB of heap and 10 s for each check (30 s for the moment).",
+    "To overrule a mark, add a row to corrections.csv in the grade book's folder, and run the command again.",
     "If it's interrupted, run the same command to resume. The exit code is 3 if something must be run again.",
     "Example: ./lab grade ../week-1 --lab 31 --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
     private static final String UNPROTECTED =
         "This runs other people's code as you: it can read your files and use your network. ";
     private static final String NO_SANDBOX = """
-        nothing was graded, because hand-ins run in a sandbox, and there is none here (%s). Choose one of these:
-          %s
+        nothing was graded, because hand-ins run in a sandbox, and there is none here: %s
+        If that doesn't help:
           On any system, use Docker: see "Grade in a container" in book/grading.adoc.
           If you trust everybody, add --trust. Their code can then read and change your files, and use your network""";
     private static final String OUT = Inbox.OUT;
@@ -56,8 +83,15 @@ public final class GradeCommand implements Callable<Integer> {
         + "projects were made task by task, and the grade book remembers the choice.")
     private Boolean byTasks;
 
-    @Option(names = "--homework", description = "Let files that were made for later labs raise the marks of this one.")
-    private boolean creditsHomework;
+    @Option(names = "--homework", negatable = true,
+        description = "Count files that were made for later labs in this one, too. The grade book remembers the choice.")
+    private Boolean homework;
+
+    @Option(names = "--new-teams", description = "Give a lab that was graded before the teams of this roster.")
+    private boolean newTeams;
+
+    @Option(names = "--undo", description = "Take back the last run that graded FOLDER for this lab.")
+    private boolean undo;
 
     @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to the labs' own checks.")
     private Path checks;
@@ -68,7 +102,7 @@ public final class GradeCommand implements Callable<Integer> {
 
     @Option(names = "--roster", paramLabel = "CSV",
         description = "The class list, with a Name column, or First name and Last name. The grade book remembers it. "
-            + "If it's a grade export from Moodle or Canvas, you get a file to import for each lab.")
+            + "If it's Moodle's worksheet or a grade export, you get files that fill its blank cells.")
     private Path roster;
 
     @Option(names = "--with-optional",
@@ -86,7 +120,7 @@ public final class GradeCommand implements Callable<Integer> {
     private boolean trust;
 
     /** What the arguments name. It's checked first, so that a mistake in them creates no folder for a grade book. */
-    private record Input(Course course, CourseLab only, ExtraChecks extra, Roster people, Inbox inbox, List<Path> sent) {}
+    private record Input(Course course, CourseLab only, ExtraChecks extra, Inbox inbox, List<Path> sent) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -96,9 +130,9 @@ public final class GradeCommand implements Callable<Integer> {
 
     private Sandbox sandbox() throws IOException {
         try {
-            return trust ? Sandbox.NONE : Sandbox.find();
+            return trust || undo ? Sandbox.NONE : Sandbox.find();
         } catch (LabException none) {
-            throw new LabException(NO_SANDBOX.formatted(none.getMessage(), Sandbox.INSTALL), none);
+            throw new LabException(NO_SANDBOX.formatted(none.getMessage()), none);
         }
     }
 
@@ -107,73 +141,118 @@ public final class GradeCommand implements Callable<Integer> {
         if (jobs < 1) {
             throw new WrongUse("--jobs must be at least 1, but it was " + jobs);
         }
+        if (lab == null && (undo || homework != null) || newTeams && roster == null) {
+            throw new WrongUse("--undo and --homework need --lab, and --new-teams needs --roster");
+        }
         var course = Course.of(repository);
         var only = onlyLab(course);
-        var extra = checks == null ? ExtraChecks.NONE : ExtraChecks.in(checks, course);
-        var people = roster == null ? null : RosterFile.read(roster);
-        var inbox = Inbox.of(folder, repository);
+        var extra = checks == null || undo ? ExtraChecks.NONE : ExtraChecks.in(checks, course);
+        var people = roster == null || undo ? Roster.NONE : RosterFile.read(roster);
+        var inbox = undo && out != null ? null : Inbox.of(folder, repository);
         out = out == null ? inbox.folder().resolve(OUT) : out;
-        var sent = inbox.sent(ours(repository));
-        var alone = GradeBook.lock(out);
-        try (alone) {
-            return grade(new Input(course, only, extra, people, inbox, sent), repository, terminal, engines);
+        var input = new Input(course, only, extra, inbox, undo ? List.of() : inbox.sent(ours(repository)));
+        var named = Stream.of(folder, out, checks).filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize());
+        var options = new Publisher.Options(out, people, withOptional, LocalPaths.of(repository, named));
+        try (var _ = GradeBook.lock(out)) {
+            keepOlderTable(terminal);
+            var book = new GradeBook(out, name -> stretchSteps(course, name));
+            var corrections = new Corrections(out, course);
+            try (var files = new OutputFiles(out, terminal)) {
+                var publisher = new Publisher(book, files, options, terminal);
+                return undo ? undo(only.folder(), publisher, corrections)
+                    : grade(input, repository, publisher, corrections, engines);
+            }
         } catch (FullDisk e) {
             throw new LabException(e.getMessage(), e);
         }
     }
 
-    private int grade(Input input, Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
-            throws IOException, InterruptedException {
-        var book = new GradeBook(out, name -> stretchSteps(input.course, name));
+    private int grade(Input input, Repository repository, Publisher publisher, Corrections corrections,
+            SubmissionRunner.Engines engines) throws IOException, InterruptedException {
+        var terminal = publisher.terminal();
+        var book = publisher.stored().content();
+        var people = publisher.options().roster();
         var work = workFolder(repository);
-        var runner = new SubmissionRunner(engines, work, savedOutcomes());
-        keepOlderTable(terminal);
-        var named = Stream.of(folder, out, checks).filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize());
-        var options = new Publisher.Options(out, creditsHomework, withOptional, roster != null, LocalPaths.of(repository, named));
-        try (var files = new OutputFiles(out, terminal); var publisher = new Publisher(book, files, options, terminal)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                runner.stop();
-                publisher.publishInterrupted();
-            }));
-            var moved = useRoster(input, book, files, terminal);
+        try {
+            var runner = new SubmissionRunner(engines, work, savedOutcomes());
+            if (roster != null) {
+                terminal.say("People in the roster: %d", people.rows().size());
+                people.remarks().forEach(remark -> terminal.say("  %s", remark));
+            }
             terminal.say("%sYou can stop with Ctrl-C. Run the same command again to continue.%n", trust ? UNPROTECTED : "");
-            var submissions = input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked"));
-            var grading = new Grading(submissions, input.inbox.folder().toString(), terminal);
-            var scorers = scorers(submissions, input.extra, book, runner, terminal);
-            publisher.expect(grading::soFar);
-            var grades = grading.run(scorers, jobs);
-            publisher.publish(grades, repository, this::commandFor);
-            moved.tell(terminal);
-            return grades.stream().anyMatch(grade -> grade.state() == Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
+            var intake = collect(input, book, people, work, terminal);
+            var grading = new Grading(intake.wanted(), input.inbox.folder().toString(), terminal);
+            var scorers = scorers(intake.wanted(), input.extra, book, runner, terminal);
+            var request = request(input.only, intake, scorers, people);
+            try (var run = new GradeRun(publisher, corrections, request, grading)) {
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                    runner.stop();
+                    run.publishInterrupted();
+                }));
+                var grades = grading.run(scorers, jobs);
+                run.publish(term -> {
+                    new GradeSummary(term, request.labs(), grades, people, terminal).tell(out, repository);
+                    MarksReport.tellOtherFiles(intake.others(), input.only, term.book(), this::commandWith, terminal);
+                    new MarksReport(term, terminal).tellOtherLabs(grades, this::commandWith);
+                });
+                return grades.stream().anyMatch(grade -> grade.state() == Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
+            }
         } finally {
             Folders.deleteIfPossible(work);
         }
     }
 
-    private static MovedMarks useRoster(Input input, GradeBook book, OutputFiles files, Terminal terminal) {
-        var stored = book.asStored();
-        var peopleOrNull = input.people;
-        var fromThisLab = input.course.parts().stream().flatMap(part -> part.labs().stream())
-            .dropWhile(each -> each != input.only).map(CourseLab::folder).toList();
-        if (peopleOrNull != null && book.useForEarlierLab(peopleOrNull, fromThisLab)) {
-            terminal.say("This roster sets only the teams of lab %s. The grade book keeps the latest one.", input.only.lab());
-            peopleOrNull.remarks().forEach(remark -> terminal.say("  %s", remark));
-            return MovedMarks.of(stored, files.earlierRules(), stored);
+    private Intake collect(Input input, Book book, Roster people, Path work, Terminal terminal) throws IOException {
+        var stored = Optional.ofNullable(input.only).map(each -> book.labs().get(each.folder()));
+        var withHomework = homework != null ? homework : stored.filter(each -> each.options().homework()).isPresent();
+        var intake = Intake.of(input.inbox.read(input.sent, input.course, input.only, work.resolve("unpacked")), input.only,
+            withHomework, people);
+        if (intake.isForOtherLabs() && (homework == null || stored.isEmpty())) {
+            MarksReport.tellOtherFiles(intake.others(), input.only, book, this::commandWith, terminal);
+            throw new WrongUse("no file in %s was made for lab %s. No mark has changed".formatted(folder, input.only.lab()));
         }
-        if (peopleOrNull != null) {
-            book.use(peopleOrNull);
-            terminal.say("People in the roster: %d", peopleOrNull.people().size());
-            peopleOrNull.remarks().forEach(remark -> terminal.say("  %s", remark));
-        }
-        var moved = MovedMarks.of(stored, files.earlierRules(), book.asStored());
-        moved.tell(terminal);                                       // only this run knows them, and it may be interrupted
-        return moved;
+        return intake;
     }
 
-    /** Returns the command that credits the tasks of the same submissions in another lab. */
-    private String commandFor(String otherLab) {
-        return LearnerContext.type("grade", OperatingSystem.quotedForShell(folder.toString()), "--lab", otherLab.substring(0, 2),
-            "--tasks --homework --out", OperatingSystem.quotedForShell(out.toString()))
+    private Book.Request request(CourseLab only, Intake intake, Map<CourseLab, LabScorer> scorers, Roster people) {
+        var labs = intake.wanted().stream().map(Submission::labName).collect(Collectors.toCollection(TreeSet::new));
+        Optional.ofNullable(only).ifPresent(graded -> labs.add(graded.folder()));
+        var countsTasks = scorers.values().stream()
+            .collect(Collectors.toMap(scorer -> scorer.lab().folder(), scorer -> scorer.plan().isEmpty()));
+        return new Book.Request(source(), labs, countsTasks, Boolean.TRUE.equals(byTasks), homework, newTeams, people);
+    }
+
+    private String source() {
+        return folder.toAbsolutePath().normalize().toString();
+    }
+
+    /** The versions that a run has brought may be nowhere else anymore, so the lab's file is copied first. */
+    private int undo(String graded, Publisher publisher, Corrections corrections) throws IOException {
+        var book = publisher.stored().content();
+        var terminal = publisher.terminal();
+        var run = Optional.ofNullable(book.labs().get(graded)).flatMap(each -> each.lastRunOf(source())).orElseThrow(() ->
+            new WrongUse("the grade book in %s has no run that graded %s for lab %s".formatted(out, folder, graded)));
+        var after = book.without(graded, run).with(corrections);
+        if (run.hasChanged()) {
+            var file = publisher.stored().fileOf(graded);
+            terminal.say("That run is taken back. The lab as it was is saved as %s.",
+                new Backups(out).save(file, Files.readAllBytes(file)));
+        } else {
+            terminal.say("That run had brought nothing new. To take back the one before it, repeat this command.");
+        }
+        publisher.publish(after, run.hasChanged() ? Set.of(graded) : Set.of(), _ -> {});
+        for (var later : after.labs().containsKey(graded) ? List.<LabRecord>of() : after.labs().values()) {
+            if (Boolean.TRUE.equals(later.options().countsTasks()) && later.options().countsAfter().equals(graded)) {
+                terminal.tell("gap", "To count the tasks of %s in %s, grade that lab again with --tasks.", graded, later.lab());
+            }
+        }
+        return 0;
+    }
+
+    /** Returns the command that grades the same submissions with other options. */
+    private String commandWith(String options) {
+        return LearnerContext.type("grade", OperatingSystem.quotedForShell(folder.toString()), options, "--out",
+            OperatingSystem.quotedForShell(out.toString()))
             + (withOptional ? " --with-optional" : "") + (trust ? " --trust" : "");
     }
 
@@ -223,16 +302,17 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     /** The option decides, or else the instructor's own checks, the grade book, and the way in which the class works. */
-    private boolean countsTasks(CourseLab graded, List<Submission> submissions, ExtraChecks extra, GradeBook book) {
+    private boolean countsTasks(CourseLab graded, List<Submission> submissions, ExtraChecks extra, Book book) {
         if (byTasks != null) {
             return byTasks;
         }
         var projects = submissions.stream().filter(each -> each.rejection() == null && each.lab().equals(graded)).toList();
         var taskByTask = projects.stream().filter(each -> each.work().record().pace() == Pace.TASKS).count();
-        return extra.of(graded).isEmpty() && book.countsTasks(graded.folder()).orElse(2 * taskByTask >= projects.size());
+        var chosen = Optional.ofNullable(book.labs().get(graded.folder())).map(each -> each.options().countsTasks());
+        return extra.of(graded).isEmpty() && chosen.orElse(2 * taskByTask >= projects.size());
     }
 
-    private Map<CourseLab, LabScorer> scorers(List<Submission> submissions, ExtraChecks extra, GradeBook book,
+    private Map<CourseLab, LabScorer> scorers(List<Submission> submissions, ExtraChecks extra, Book book,
             SubmissionRunner runner, Terminal terminal) throws IOException {
         var scorers = new HashMap<CourseLab, LabScorer>();
         for (var lab : submissions.stream().filter(each -> each.rejection() == null).map(Submission::lab).distinct().toList()) {
@@ -246,7 +326,6 @@ public final class GradeCommand implements Callable<Integer> {
                     extra.of(lab).isEmpty() ? "" : ", with your checks");
             }
         }
-        scorers.forEach((each, scorer) -> book.count(List.of(each.folder()), scorer.plan().isEmpty()));
         return scorers;
     }
 }

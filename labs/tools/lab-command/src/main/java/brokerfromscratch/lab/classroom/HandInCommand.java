@@ -8,6 +8,8 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.classroom.collecting.CoverSheet;
+import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
@@ -16,18 +18,14 @@ import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.publish.Portfolio;
 import brokerfromscratch.lab.tasks.TaskJudge;
 import brokerfromscratch.lab.tasks.TaskResult;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -90,17 +88,17 @@ public final class HandInCommand implements Callable<Integer> {
         var entries = new TreeMap<>(lab.handIn());
         entries.put(CoverSheet.FILE, TextFiles.JSON.writeValueAsBytes(
             lab instanceof OwnBrokerLab own ? withTasks(sheet, own, terminal) : sheet));
-        sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
-            + "points.", step));
+        sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`, so it earns no points, even "
+            + "if you change it. To write it yourself: %s", step, LearnerContext.type("reset", lab.lab(), "FILE")));
         ReaderFiles.below(lab.sourceRoot().resolveSibling("resources")).forEach(resource ->
             terminal.say("Your resource %s was left out because only sources are graded.", resource));
 
         var file = out.resolve("hand-in-%s-%s.zip".formatted(lab.lab(), TextFiles.forFileName(sheet.name())));
-        TextFiles.write(file, zipped(entries));
+        TextFiles.write(file, TextFiles.zipped(entries));
         if (!onlyTasks) {
             terminal.say("%nSaved %s. It can be graded even if you stop the checks with Ctrl-C.", repository.show(file));
             results(lab, job, engine, terminal).ifPresent(results -> entries.put("results.json", results));
-            TextFiles.write(file, zipped(entries));
+            TextFiles.write(file, TextFiles.zipped(entries));
         }
         terminal.say("%nLab %s by %s. Give this file to your instructor:%n  %s", lab.folder(), sheet.name(),
             repository.show(file));
@@ -154,16 +152,5 @@ public final class HandInCommand implements Callable<Integer> {
                 terminal.say("  %s ...", part);
             }
         };
-    }
-
-    private static byte[] zipped(Map<String, byte[]> entries) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var zip = new ZipOutputStream(bytes)) {
-            for (var entry : entries.entrySet()) {
-                zip.putNextEntry(new ZipEntry(entry.getKey()));
-                zip.write(entry.getValue());
-            }
-        }
-        return bytes.toByteArray();
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -63,12 +64,25 @@ public final class LayerLab extends CourseLab {
                 .flatMap(source -> source.regions().stream()).map(LessonRegion::step)
                 .collect(Collectors.partitioningBy(before::contains, Collectors.toSet()));
             new Backup(saved, sourceRoot()).guard(() -> context.progress().given(lab(), changed.get(true), changed.get(false)));
+            noteReopened(later -> !before.contains(later) && layer.regionsOf(later).stream().map(LessonRegion::file)
+                .allMatch(names::contains), context.progress());
             context.terminal().say("These files now contain the finished code for the steps before step %d: %s", step,
                 names.stream().map(StarterFiles::simple).collect(Collectors.joining(", ")));
             saved.ifPresent(folder -> context.terminal().say("Your previous versions are saved in %s",
                 context.repository().show(folder)));
             context.terminal().say("");
         }
+    }
+
+    /** Call this after a file was reset. A step that we filled in is open again once all its files are. */
+    public void noteReset(Progress progress) throws IOException {
+        var layer = layer();
+        var changed = starters().changed();
+        noteReopened(step -> layer.regionsOf(step).stream().map(LessonRegion::file).noneMatch(changed::contains), progress);
+    }
+
+    private void noteReopened(Predicate<Integer> isOpen, Progress progress) {
+        progress.reopened(lab(), file().steps().stream().map(LabFile.Step::number).filter(isOpen).collect(Collectors.toSet()));
     }
 
     /** Returns {@code …/Segment.java:249}, the first todo of this step. If there is none, it is the step's file and method. */

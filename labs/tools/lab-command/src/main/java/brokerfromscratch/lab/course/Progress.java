@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -290,6 +291,16 @@ public final class Progress {
             progress.green.addAll(steps);
             progress.green.removeAll(open);
         });
+    }
+
+    /** Saves that these steps have their stubs back, so that an answer to them is the learner's own. */
+    void reopened(String lab, Set<Integer> steps) {
+        if (!Collections.disjoint(lab(lab).given, steps)) {
+            changeLab(lab, progress -> {
+                progress.green.removeIf(step -> steps.contains(step) && progress.given.contains(step));
+                progress.given.removeAll(steps);
+            });
+        }
     }
 
     /** Saves how many hints of a step were shown. */

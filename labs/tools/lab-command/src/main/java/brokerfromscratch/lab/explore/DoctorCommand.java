@@ -180,7 +180,7 @@ public final class DoctorCommand implements Callable<Integer> {
             return new Finding(Level.OK, "sandbox", "works, so grade can run hand-ins", "");
         } catch (LabException none) {
             return new Finding(Level.NOTE, "sandbox", "none, which matters only for grade: " + none.getMessage(),
-                Sandbox.INSTALL + ". book/grading.adoc has other ways.");
+                "book/grading.adoc has other ways.");
         }
     }
 

@@ -5,6 +5,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.OwnBrokerProject;
@@ -99,6 +100,9 @@ public final class ResetCommand extends LearnerCommand {
             own.shared().save(record);
         }
         reset(given, changed, answers, context);
+        if (lab instanceof LayerLab layer) {
+            layer.noteReset(context.progress());
+        }
         if (sharing.size() > 1 && !green.isEmpty()) {
             context.terminal().say("The steps of %s are open again.", Course.inWords(green));
         }

@@ -81,18 +81,27 @@ class SandboxTest {
     void sameResults() throws IOException {
         var lab = new SmallLab(folder).counting("return n + 1;").check("CountCheck", "@Step(1)", """
             halts new java.io.FileOutputStream(java.io.FileDescriptor.out).write("bye".getBytes()); Runtime.getRuntime().halt(7);
+            host expect("the name", java.net.InetAddress.getByName("127.0.0.1").getHostName()).toBe("localhost", "");
             wrong expect("count(1)", tally.count(1)).toBe(1, "");
             reads expect("the input", System.in.read()).toBe(-1, "");
             """);
 
-        assertThat(check(lab, sandbox).checks()).hasSize(3).usingRecursiveFieldByFieldElementComparatorIgnoringFields("seconds")
+        assertThat(check(lab, sandbox).checks()).hasSize(4).usingRecursiveFieldByFieldElementComparatorIgnoringFields("seconds")
             .isEqualTo(check(lab, Sandbox.NONE).checks());
     }
 
     @Test
     @DisplayName("doesn't run at all without bubblewrap")
     void needsBubblewrap() {
-        assertThatThrownBy(() -> Sandbox.find(folder.toString())).hasMessage("bubblewrap isn't installed");
+        assertThatThrownBy(() -> Sandbox.find(folder.toString())).hasMessageContaining("apt install bubblewrap");
+    }
+
+    @Test
+    @DisplayName("doesn't run if the system forbids namespaces, and the message says that")
+    void forbidden() throws IOException {
+        Files.writeString(folder.resolve("bwrap"), "#!/bin/sh\necho 'bwrap: setting up uid map: Permission denied' >&2; exit 1\n")
+            .toFile().setExecutable(true);
+        assertThatThrownBy(() -> Sandbox.find(folder.toString())).hasMessageContainingAll("uid map", "user namespaces");
     }
 
     private static LabReport check(SmallLab lab, Sandbox sandbox) {

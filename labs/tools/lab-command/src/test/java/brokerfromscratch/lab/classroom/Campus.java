@@ -3,6 +3,7 @@ package brokerfromscratch.lab.classroom;
 import brokerfromscratch.lab.classroom.RandomTerm.HandIn;
 import brokerfromscratch.lab.classroom.RandomTerm.Kind;
 import brokerfromscratch.lab.classroom.RandomTerm.Student;
+import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Plays the learning platform of a {@link RandomTerm}: it names the files, exports the rosters, and imports the grades. */
 final class Campus {
@@ -22,7 +22,7 @@ final class Campus {
 
     Campus(RandomTerm term) {
         this.term = term;
-        kind = term.setting.kind();
+        kind = term.kind;
     }
 
     boolean hasGrades() {
@@ -38,24 +38,24 @@ final class Campus {
     }
 
     /** Returns what is typed after {@code --name}. Namesakes use their addresses, as the manual says. */
-    String signature(HandIn file) {
-        return kind == Kind.TEAMS ? file.people().get(0).teams().get(file.week())
-            : file.people().stream().map(student -> typed(student, file.week())).collect(Collectors.joining(" & "));
+    String signature(HandIn file, int week) {
+        return kind == Kind.TEAMS ? file.team()
+            : file.people().stream().map(student -> typed(student, week)).collect(Collectors.joining(" & "));
     }
 
     String typed(Student student, int week) {
         return term.hasNamesake(student) ? student.address() : student.names().get(week);
     }
 
-    String fileName(HandIn file) {
+    String fileName(HandIn file, int week) {
         var sender = file.people().get(0);
-        var name = sender.names().get(file.week());
-        var zip = "hand-in-%d-%d.zip".formatted(31 + file.week(), file.number());
+        var name = sender.names().get(week);
+        var zip = "hand-in-%d-%d.zip".formatted(31 + file.lab(), sender.id());
         return switch (kind) {
             case NO_ROSTER, LIST, TEAMS -> zip;
             case CANVAS -> "%s_%d_%d_%s".formatted(name.replaceFirst("(.*) (.*)", "$2$1").toLowerCase(Locale.ROOT), sender.id(),
                 900 + file.number(), zip);
-            case MOODLE, WORKSHEET -> "%s_%d_assignsubmission_file/%s".formatted(name, participant(sender, file.week()), zip);
+            case MOODLE, WORKSHEET -> "%s_%d_assignsubmission_file/%s".formatted(name, participant(sender, file.lab()), zip);
         };
     }
 
@@ -69,7 +69,7 @@ final class Campus {
      */
     String roster(int week, int lab) {
         var header = switch (kind) {
-            case NO_ROSTER, LIST -> "Name,Email";
+            case NO_ROSTER, LIST -> "Name,Email,ID";
             case TEAMS -> "Name,Email,Team";
             case CANVAS -> "Student,ID,SIS User ID,SIS Login ID,Section,Lab 31 (71),Lab 32 (72),Lab 33 (73)\n"
                 + "Points Possible,,,,,100,100,100";
@@ -84,7 +84,7 @@ final class Campus {
         var name = student.names().get(week);
         var all = IntStream.range(0, RandomTerm.WEEKS).mapToObj(each -> grade(student, each)).collect(Collectors.joining(","));
         return switch (kind) {
-            case NO_ROSTER, LIST -> name + "," + student.address();
+            case NO_ROSTER, LIST -> name + "," + student.address() + "," + Math.min(student.id(), 16);    // a dropout's number
             case TEAMS -> name + "," + student.address() + "," + student.teams().get(week);
             case CANVAS -> "\"%s\",%d,s%2$d,%s,A,%s".formatted(name.replaceFirst("(.*) (.*)", "$2, $1"), student.id(),
                 student.address(), all);
@@ -98,18 +98,10 @@ final class Campus {
     void importFrom(Path out, String lab, int week) throws IOException {
         var file = out.resolve(Map.of(Kind.CANVAS, "canvas-", Kind.MOODLE, "moodle-").getOrDefault(kind, "moodle-worksheet-")
             + lab + ".csv");
-        for (var row : Files.exists(file) ? rowsOf(file) : List.<Map<String, String>>of()) {
+        for (var row : Files.exists(file) ? SampleTerm.rowsOf(file) : List.<Map<String, String>>of()) {
             var grade = row.keySet().stream().filter(title -> title.matches("Grade|Lab .*\\((7\\d|of 100)\\)")).findFirst();
             term.students.stream().filter(student -> row.containsValue(student.address()))
                 .forEach(student -> enter(student, week, row.get(grade.orElseThrow())));
         }
-    }
-
-    /** Reads a CSV file whose cells have no line breaks. */
-    static List<Map<String, String>> rowsOf(Path file) throws IOException {
-        var lines = Files.readString(file).replace("\ufeff", "").lines().map(line -> Stream.of(
-            line.split(",(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)", -1)).map(cell -> cell.replace("\"", "")).toList()).toList();
-        return lines.stream().skip(1).map(cells -> IntStream.range(0, cells.size()).boxed()
-            .collect(Collectors.toMap(lines.get(0)::get, cells::get))).toList();
     }
 }

@@ -8,12 +8,16 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.SmallLab;
 import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.classroom.running.ExtraChecks;
+import brokerfromscratch.lab.classroom.running.LabScorer;
+import brokerfromscratch.lab.classroom.running.SubmissionRunner;
 import brokerfromscratch.lab.course.Course;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -38,16 +42,19 @@ class GradeTest {
         var right = SmallClass.source(1, "return 1;");
         small.write("clone/" + SmallClass.SOURCES + "Step1.java", right);
         small.write("sent/deleted/" + SmallClass.SOURCES + "Step1.java", right);
-        small.write("sent/given/" + SmallClass.SOURCES + "Step1.java", right);
+        small.write("sent/given/" + SmallClass.SOURCES + "Step1.java", SmallClass.source(1, "final int one = 1; return one;"));
         small.write("sent/given/.lab/progress.json", "{\"labs\": {\"02\": {\"edition\": 2, \"given\": [1]}}}");
         small.write("sent/endless/Step1.java", SmallClass.source(1, "for (;;) java.util.concurrent.locks.LockSupport.park();"));
         small.write("sent/endless/Step2.java", SmallClass.source(2, "return 1 + 1;"));
+        small.write("sent/skips/Step1.java", SmallClass.source(1, "throw new org.opentest4j.TestAbortedException(\"later\");"));
+        small.write("sent/peeks/Step2.java", SmallClass.source(2, "try { throw new Error(\"seen \" + Class.forName("
+            + "\"minibroker.segment.ExtraCheck\")); } catch (ClassNotFoundException e) { return 0; }"));
         small.write("sent/empty.zip", "");
         small.write("extra/ExtraCheck.java", SmallClass.check("ExtraCheck", 2, 2));
         try (var engine = SmallLab.engine(folder, LIMIT_MS)) {
             var file = CommandLine.populateCommand(new HandInCommand(), "02", "--name", "=<b>\"A\"", "--out", path("sent"))
                 .handIn(small.lab(), TERMINAL, engine);
-            Files.copy(file, file.resolveSibling("twice.zip"));
+            Files.move(file, file.resolveSibling("renamed.zip"));
             assertThat(grade((any, run) -> run.apply(engine))).isZero();
         }
     }
@@ -55,15 +62,28 @@ class GradeTest {
     @Test
     @DisplayName("gives a hand-in file a point for each check that passes, and counts the instructor's checks")
     void points() throws IOException {
-        assertThat(row("twice.zip")).contains("\"incomplete\",\"1\",1,3,1,0,0,\"Step 2 is not written yet.\"",
-            "The same name is in hand-in-02-b-A.zip");
+        assertThat(row("renamed.zip")).contains("\"incomplete\",\"1\",1,3,1,0,0,\"Step 2 is not written yet.\"");
     }
 
     @Test
-    @DisplayName("gives no points for finished code that stands in for a deleted file, or that lab start has filled in")
+    @DisplayName("gives no points for our code in place of a deleted file, or for a filled-in step, even after a change")
     void finishedCode() throws IOException {
         assertThat(row("deleted")).contains(",1,3,1,0,0,", "graded as not written: Step2.java");
-        assertThat(row("given")).contains(",0,3,0,0,0,", "No points for the finished code");
+        assertThat(row("given")).contains(",0,3,0,0,0,", "No points for what `lab start --step` filled in");
+    }
+
+    @Test
+    @DisplayName("gives no point for a check that was skipped")
+    void skipped() throws IOException {
+        assertThat(row("skips")).contains(",0,3,0,0,0,", "skipped: later");
+    }
+
+    @Test
+    @DisplayName("tells a student which of the instructor's checks failed, but no message from a run that could read them")
+    void privateChecks() throws IOException {
+        assertThat(folder.resolve("sent/lab-grades/feedback/feedback-peeks.html")).content(UTF_8)
+            .contains("expected 2, got 0", "it did not pass").doesNotContain("ExtraCheck");
+        assertThat(row("peeks")).contains("seen class minibroker.segment.ExtraCheck");
     }
 
     @Test
@@ -76,7 +96,7 @@ class GradeTest {
     @Test
     @DisplayName("shows a name as text, not as a formula or as HTML")
     void text() throws IOException {
-        assertThat(row("twice.zip")).startsWith("\"'=<b>\"\"A\"\"\",");
+        assertThat(row("renamed.zip")).startsWith("\"'=<b>\"\"A\"\"\",");
         assertThat(Files.readString(folder.resolve("sent/lab-grades/grades.html"))).contains("=&lt;b&gt;").doesNotContain("=<b>");
     }
 
@@ -118,8 +138,8 @@ class GradeTest {
             var runner = new SubmissionRunner((any, run) -> run.apply(engine), folder, folder.resolve("saved"));
             var extra = ExtraChecks.in(folder.resolve("inherited"), course).byLab().values().iterator().next();
 
-            assertThat(runner.rehearsal(small.lab(), small.lab().answerKey().finished(), extra).checks())
-                .filteredOn(each -> each.status() == Status.PASSED).extracting(Outcome.Check::name)
+            assertThat((List<?>) LabScorer.of(small.lab(), extra, runner).plan())
+                .filteredOn("status", Status.PASSED).extracting("name")
                 .containsExactly("MineCheck.answers", "MineCheck.inherited");
         }
     }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.classroom.collecting.CoverSheet;
+import brokerfromscratch.lab.classroom.common.TextFiles;
+import brokerfromscratch.lab.classroom.running.SavedTasks;
+import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.tasks.TaskResult;
@@ -31,7 +34,7 @@ import picocli.CommandLine;
  * Collects hand-in files for labs 31 to 38 and runs {@code lab grade} on them. The results of their quick tests are already
  * stored in the grade book, so no code runs.
  */
-record Instructor(Path folder) {
+public record Instructor(Path folder) {
     static final Repository REPOSITORY = new Repository(Path.of("../../..").toAbsolutePath().normalize());
     static final List<OwnBrokerLab> LABS = Course.of(REPOSITORY).ownBrokerLabs().subList(0, RandomTerm.WEEKS);
     static final List<TaskResult> TASKS = LABS.get(0).pieces().tasks().stream().filter(task -> task.lab() <= 33)
@@ -75,9 +78,7 @@ record Instructor(Path folder) {
         sources.putAll(written);
         var upToLab = Stream.concat(results.stream(), TASKS.stream().skip(results.size()))
             .filter(task -> task.lab().compareTo(lab.lab()) <= 0).toList();
-        var runner = new SubmissionRunner(null, folder, out().resolve(".outcomes"));
-        TextFiles.write(runner.fileOfTasks(lab, sources, ProjectRecord.NONE.withPace(Pace.TASKS)),
-            TextFiles.JSON.writeValueAsBytes(new SubmissionRunner.Tasks(upToLab, false)));
+        SavedTasks.put(out(), lab, sources, upToLab);
     }
 
     String roster(String text) throws IOException {
@@ -85,7 +86,7 @@ record Instructor(Path folder) {
     }
 
     /** Runs {@code lab grade}, which must succeed, and returns what it prints. */
-    String grade(String sent, String... options) throws IOException, InterruptedException {
+    public String grade(String sent, String... options) throws IOException, InterruptedException {
         var printed = new ArrayList<Terminal.Said>();
         var arguments = Stream.concat(Stream.of(folder.resolve(sent).toString(), "--out", out().toString()), Stream.of(options));
         var exitCode = CommandLine.populateCommand(new GradeCommand(), arguments.toArray(String[]::new))
@@ -98,12 +99,12 @@ record Instructor(Path folder) {
     }
 
     List<Map<String, String>> table(String name) throws IOException {
-        return Campus.rowsOf(out().resolve(name));
+        return SampleTerm.rowsOf(out().resolve(name));
     }
 
     /** Returns everybody's name and points in a lab, as in {@code Ada 2}. */
     List<String> marks(int lab) throws IOException {
-        return table(GradeTable.TOTALS).stream()
+        return table("totals.csv").stream()
             .map(row -> (row.get("name") + " " + row.get(LABS.get(lab - 31).folder())).strip()).toList();
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.SmallLab;
+import brokerfromscratch.lab.classroom.collecting.Inbox;
+import brokerfromscratch.lab.classroom.collecting.Submission;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Progress;
@@ -16,6 +18,7 @@ import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +61,8 @@ class LaterLabTest {
         try (var zip = new ZipFile(file.toFile())) {
             assertThat(zip.getEntry("labs/90-shares/src/main/java/minibroker/segment/Step2.java")).isNotNull();
         }
-        assertThat(new SubmissionReader(course, null).read(clone, "clone")).extracting(Submission::lab).containsExactly(lab);
+        assertThat(Inbox.of(file, clone).read(List.of(file), course, null, folder.resolve("work")).getLast())
+            .extracting(Submission::lab).containsExactly(lab);
     }
 
     private Repository cloneWithLab90() throws IOException {

@@ -8,6 +8,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.SmallLab;
+import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.publish.Portfolio;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.classroom.collecting.CoverSheet;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,12 +41,10 @@ class RosterEncodingTest {
     }
 
     @Test
-    @DisplayName("is named with the names as they were read, even if nobody is missing, and again when one of them is")
+    @DisplayName("is named with the names as they were read, even if nobody is missing")
     void everyWeek() throws Exception {
         assertThat(graded("Student \u00c9\u00f1", "windows-1252", "Student \u00c9\u00f1")).contains("): Student \u00c9\u00f1");
 
-        Files.writeString(folder.resolve("sent/a/" + CoverSheet.FILE), "{\"name\": \"B\", \"edition\": 1, \"lab\": \"02\"}");
-        assertThat(graded(List.of())).contains(ADVICE);
     }
 
     @ParameterizedTest

@@ -1,18 +1,16 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 /** An instructor's clone and a folder for submissions. The lab has two steps: {@code Step1.answer()} must return 1, and so on. */
-record SmallClass(Path folder) {
-    static final String SOURCES = "labs/02-segments/src/main/java/minibroker/segment/";
-    static final String YAML = """
+public record SmallClass(Path folder) {
+    public static final String SOURCES = "labs/02-segments/src/main/java/minibroker/segment/";
+    public static final String YAML = """
         lab: "02"
         name: segments
         packageName: minibroker.segment
@@ -22,7 +20,7 @@ record SmallClass(Path folder) {
           - {number: 2, title: Two, kind: core, file: Step2.java}
         """;
 
-    static SmallClass in(Path folder) throws IOException {
+    public static SmallClass in(Path folder) throws IOException {
         var small = new SmallClass(folder);
         small.write("clone/labs/02-segments/lab.yaml", YAML);
         for (int step = 1; step <= 2; step++) {
@@ -35,12 +33,12 @@ record SmallClass(Path folder) {
         return small;
     }
 
-    static String source(int step, String body) {
+    public static String source(int step, String body) {
         return "package minibroker.segment;\n\nclass Step%d {\n    static int answer() {\n        %s\n    }\n}\n"
             .formatted(step, body);
     }
 
-    static String check(String name, int step, int expected) {
+    public static String check(String name, int step, int expected) {
         return """
             package minibroker.segment;
             import brokerfromscratch.testkit.check.*;
@@ -50,24 +48,15 @@ record SmallClass(Path folder) {
             """.formatted(step, name, expected);
     }
 
-    /** Writes the tables and the feedback pages. */
-    static OutputFiles writePages(Term term, Path out) throws IOException {
-        var files = new OutputFiles(out, Terminal.recording(new ArrayList<>()));
-        var feedback = new Feedback(term);
-        new GradeTable(term, feedback).writeTo(files);
-        feedback.writeTo(files, List.of());
-        return files;
-    }
-
-    Repository repository() {
+    public Repository repository() {
         return new Repository(folder.resolve("clone"));
     }
 
-    CourseLab lab() {
+    public CourseLab lab() {
         return Course.of(repository()).lab("02");
     }
 
-    void write(String path, String text) throws IOException {
+    public void write(String path, String text) throws IOException {
         TextFiles.write(folder.resolve(path), text);
     }
 }

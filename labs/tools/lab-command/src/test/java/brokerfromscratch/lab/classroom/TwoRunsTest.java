@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.classroom.book.GradeBook;
+import brokerfromscratch.lab.classroom.collecting.Inbox;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -98,7 +100,7 @@ class TwoRunsTest {
 
         assertThat(grade("monday", out)).isZero();
         assertThat(out.resolve("grades.csv")).content(UTF_8).contains("ann.zip").doesNotContain(GradeBook.LOCK);
-        assertThat(out.resolve(Backups.FOLDER)).doesNotExist();
+        assertThat(out.resolve(Inbox.BACKUPS)).doesNotExist();
     }
 
     @Test

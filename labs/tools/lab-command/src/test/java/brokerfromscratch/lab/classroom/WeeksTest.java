@@ -1,12 +1,15 @@
 package brokerfromscratch.lab.classroom;
 
-import static brokerfromscratch.lab.tasks.TaskResult.State.FILLED_IN_BY_US;
 import static brokerfromscratch.lab.tasks.TaskResult.State.OPEN;
 import static brokerfromscratch.lab.tasks.TaskResult.State.SOLVED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Has the cases that {@link RandomTermsTest} doesn't play, because only the instructor can know their true marks. */
+/** Has the options and messages that {@link RandomTermsTest} doesn't look at. */
 @DisplayName("Over the weeks")
 @Tag("long")
 class WeeksTest {
@@ -28,17 +31,18 @@ class WeeksTest {
     }
 
     @Test
-    @DisplayName("a lab takes other teams only if it's graded again with them, and each change is printed")
+    @DisplayName("a lab takes other teams only if the instructor asks, and each change is printed")
     void teams() throws Exception {
         handIn("one", "Red", 31, SOLVED);
         handIn("one", "Blue", 31, OPEN);
         handIn("two", "Red", 32, SOLVED);
         instructor.grade("one", instructor.roster("Name,Team\nAda,Red\nBo,Blue"));
         var swapped = instructor.roster("Name,Team\nAda,Blue\nBo,Red\nCy,Red");
-        assertThat(instructor.grade("two", swapped) + instructor.grade("one")).doesNotContain("changed");
+        assertThat(instructor.grade("two", swapped) + instructor.grade("one", swapped)).doesNotContain("changed")
+            .contains("31-own-topics keeps its teams");
         assertThat(instructor.marks(31)).containsExactly("Ada 1", "Bo 0", "Cy");
 
-        assertThat(instructor.grade("one", swapped)).contains("Ada, 31-own-topics: from 1 of 2 to 0 of 2",
+        assertThat(instructor.grade("one", swapped, "--new-teams")).contains("Ada, 31-own-topics: from 1 of 2 to 0 of 2",
             "Bo, 31-own-topics: from 0 of 2 to 1 of 2", "Cy, 31-own-topics: from missing to 1 of 2");
     }
 
@@ -51,74 +55,53 @@ class WeeksTest {
         instructor.grade("one", instructor.roster("Name,Team\nAda,Red\nBo,Blue"));
         instructor.grade("two", instructor.roster("Name,Team\nAda,Blue\nBo,Red"));
 
-        instructor.grade("one", instructor.roster("Name,Team\nAda,Red\nBo,Blue"), "--lab", "31");
+        instructor.grade("one", instructor.roster("Name,Team\nAda,Red\nBo,Blue"), "--lab", "31", "--new-teams");
         instructor.grade("three");
 
         assertThat(instructor.marks(33)).as("Red's file counts for Bo").containsExactly("Ada", "Bo 0");
     }
 
     @Test
-    @DisplayName("a namesake who joins later costs nobody an earlier mark, while a corrected name brings one, which is printed")
-    void newcomers() throws Exception {
-        handIn("one", "Nora Quist", 31, SOLVED);
-        handIn("one", "Bo Lind", 31, SOLVED);
-        handIn("two", "n2@example.org", 32, OPEN);
-        instructor.grade("one", instructor.roster("Name,Email\nNora Quist,n1@example.org\nBo Lynd,bo@example.org"));
-
-        assertThat(instructor.grade("two", instructor.roster(
-            "Name,Email\nNora Quist,n1@example.org\nNora Quist,n2@example.org\nBo Lind,bo@example.org")))
-            .contains("Bo Lynd is now Bo Lind", "Bo Lind, 31-own-topics: from missing to 1 of 2");
-        assertThat(instructor.marks(31))
-            .containsExactly("Bo Lind 1", "Nora Quist (n1@example.org) 1", "Nora Quist (n2@example.org)");
-    }
-
-    @Test
-    @DisplayName("files with addresses replace those whose names were unclear")
-    void remedy() throws Exception {
-        var roster = instructor.roster(
-            "Name,Email\nS\u00f8ren,a@example.org\nSoren,b@example.org\nKim,c@example.org\nKim,d@example.org");
-        handIn("in", "Soren", 31, SOLVED);
-        handIn("in", "Kim", 31, SOLVED);
-        assertThat(instructor.grade("in", roster)).contains("may be from S\u00f8ren", "Kim fits several people");
-
-        for (var address : List.of("a", "b", "c", "d")) {
-            handIn("in", address + "@example.org", 31, address.equals("a") ? SOLVED : OPEN);
-        }
-
-        assertThat(instructor.grade("in")).doesNotContain("same name");
-        assertThat(instructor.marks(31))
-            .containsExactlyInAnyOrder("S\u00f8ren 1", "Soren 0", "Kim (c@example.org) 0", "Kim (d@example.org) 0");
-    }
-
-    @Test
-    @DisplayName("somebody who is ahead gets a mark, and is reported if the name is also in this week's files")
-    void ahead() throws Exception {
+    @DisplayName("a file of another lab doesn't count, and is listed with what would credit it until it counts in its own")
+    void otherLabs() throws Exception {
         handIn("in", "Ada", 32, SOLVED);
-        handIn("in", "Nora", 31, OPEN);
-        handIn("in", "Nora", 32, SOLVED);
         handIn("in", "Bo", 31, OPEN);
-        handIn("in", "Cy", 31, OPEN);
-
-        assertThat(instructor.grade("in", "--lab=31")).contains("Nora is also the name in a file for another lab",
-            "Ada, 31-own-topics: The hand-in file was made for lab 32.");
-        assertThat(instructor.marks(31)).containsExactly("Ada 1", "Bo 0", "Cy 0", "Nora 0");
+        assertThat(instructor.grade("in", "--lab=31")).contains("1.zip (Ada) doesn't count in lab 31", "add --homework");
+        assertThat(instructor.marks(31)).containsExactly("Bo 0");
+        assertThat(instructor.grade("in", "--lab=32")).contains("1 that count in lab 31").doesNotContain("2.zip");
     }
 
     @Test
-    @DisplayName("a partner whom a file had forgotten gets its points, but one who had worked alone doesn't")
-    void sameWeek() throws Exception {
+    @DisplayName("clones that were graded for the wrong lab leave no trace after --undo, even after other runs")
+    void undo() throws Exception {
+        handIn("one", "Ada", 31, OPEN);
+        cloneOf("two/Ada", SOLVED);
+        cloneOf("two/Bo", SOLVED);
+        instructor.grade("one", "--lab=31");
+        instructor.grade("two", "--lab=32");
+        var clean = List.of(instructor.table("totals.csv"), instructor.table("grades.csv"), instructor.table("tasks.csv"));
+        instructor.grade("two", "--lab=31");
+        instructor.grade("two", "--lab=33");
+        instructor.grade("one", "--lab=31");
+        assertThat(instructor.grade("two", "--lab=31", "--undo")).contains("Ada, 31-own-topics: from 1 of 2 to 0 of 2");
+        instructor.grade("two", "--lab=33", "--undo");
+        assertThat(List.of(instructor.table("totals.csv"), instructor.table("grades.csv"), instructor.table("tasks.csv")))
+            .isEqualTo(clean);
+        assertThatThrownBy(() -> instructor.grade("two", "--lab=31", "--undo")).hasMessageContaining("has no run");
+    }
+
+    @Test
+    @DisplayName("a lab that was graded before an earlier one gives up that lab's tasks with --tasks")
+    void overlap() throws Exception {
+        handIn("in", "Ada", 32, SOLVED);
         handIn("in", "Ada", 31, SOLVED);
-        handIn("in", "Ada & Bo", 31, SOLVED);
-        handIn("in", "Cy", 31, SOLVED);
-        handIn("in", "Di", 31, FILLED_IN_BY_US);
-        handIn("in", "Cy & Di", 31, SOLVED);
-
-        assertThat(instructor.grade("in")).contains("Di, 31-own-topics: no points for Settings.self, which Cy had");
-        assertThat(instructor.marks(31)).containsExactly("Ada 1", "Bo 1", "Cy 1", "Di 0");
+        instructor.grade("in", "--lab=32");
+        assertThat(instructor.grade("in", "--lab=31")).contains("grade it again with --tasks");
+        assertThat(instructor.grade("in", "--lab=32", "--tasks")).contains("Ada, 32-own-records: from 1 of 5 to 0 of 3");
     }
 
     @Test
-    @DisplayName("credited homework stays when the lab is graded again, and a worksheet with the old marks is withdrawn")
+    @DisplayName("credited homework stays until it's taken back, and a worksheet with the old marks is withdrawn")
     void homework() throws Exception {
         var sheet = "Identifier,Full name,Email address,Grade,Maximum grade,Last modified (grade)\n"
             + "Participant %d,Ada,a@example.org,,10,-";
@@ -126,7 +109,7 @@ class WeeksTest {
         instructor.grade("in", "--lab=31", instructor.roster(sheet.formatted(1)));
         handIn("in/Ada_2_assignsubmission_file", "Ada", 32, SOLVED);
         assertThat(instructor.grade("in", "--lab=32", instructor.roster(sheet.formatted(2))))
-            .contains("--lab 31 --tasks --homework");
+            .contains("--lab 31 --homework");
         assertThat(instructor.out().resolve("moodle-worksheet-31-own-topics.csv")).exists();
 
         instructor.grade("in", "--lab=31", "--homework");
@@ -134,6 +117,19 @@ class WeeksTest {
 
         assertThat(instructor.marks(31)).containsExactly("Ada 1");
         assertThat(instructor.out().resolve("moodle-worksheet-31-own-topics.csv")).doesNotExist();
+        instructor.grade("in", "--lab=31", "--no-homework");
+        assertThat(instructor.marks(31)).containsExactly("Ada 0");
+    }
+
+    /** Unpacks a hand-in file without its cover sheet, so it names no lab. */
+    private void cloneOf(String folder, TaskResult.State first) throws IOException {
+        handIn("packed", "", 32, first);
+        try (var zip = FileSystems.newFileSystem(instructor.folder().resolve("packed/" + files + ".zip"));
+                var all = Files.walk(zip.getPath("labs"))) {
+            for (var file : all.filter(Files::isRegularFile).toList()) {
+                TextFiles.write(instructor.folder().resolve(folder).resolve(file.toString()), Files.readAllBytes(file));
+            }
+        }
     }
 
     /** @param first the state of lab 31's first task. The others are open */

@@ -1,0 +1,2 @@
+/** Stores the grade book. */
+package brokerfromscratch.lab.classroom.book;

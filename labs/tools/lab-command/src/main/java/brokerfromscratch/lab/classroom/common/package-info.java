@@ -1,0 +1,2 @@
+/** What all steps of grading use: texts as people save them, names and points. */
+package brokerfromscratch.lab.classroom.common;

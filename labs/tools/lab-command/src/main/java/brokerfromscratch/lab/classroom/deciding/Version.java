@@ -1,0 +1,35 @@
+package brokerfromscratch.lab.classroom.deciding;
+
+import brokerfromscratch.lab.classroom.running.Grade;
+import java.util.List;
+
+/**
+ * One version of a hand-in in a lab. No other version ever replaces it.
+ *
+ * @param run       the number of the lab's run that has brought it
+ * @param inherited true for a mark that an earlier release gave by other rules. It competes for its person as it is
+ */
+public record Version(Grade grade, Credit credit, int run, boolean inherited) {
+
+    /**
+     * Whose work it is.
+     *
+     * @param people  the keys of all who sign it
+     * @param senders those of them whom a platform names
+     * @param notes   for the instructor
+     * @param doubts  those of the notes that keep it from counting for somebody, each with the remedy
+     */
+    public record Credit(List<Integer> people, List<Integer> senders, List<String> notes, List<String> doubts) {
+        public static Credit of(List<Integer> people) {
+            return new Credit(people, List.of(), List.of(), List.of());
+        }
+    }
+
+    public List<Integer> people() {
+        return credit.people;
+    }
+
+    Version with(Grade newGrade) {
+        return new Version(newGrade, credit, run, inherited);
+    }
+}
