@@ -27,7 +27,7 @@ public record Inbox(Path folder, Path single) {
     public static final String BACKUPS = "grade-backups";
 
     private static final String NO_SUBMISSION = "(?i)\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini|.*\\.csv|" + OUT
-        + "|" + BACKUPS;
+        + "|" + BACKUPS + "|(moodle|canvas)-feedback-\\d\\d-.*\\.zip";
 
     public static Inbox of(Path named, Repository repository) {
         var path = named.toAbsolutePath().normalize();

@@ -27,4 +27,14 @@ class InboxTest {
         assertThat(Inbox.of(linked, course).sent(List.of(course.root()))).containsExactly(submission);
         assertThatThrownBy(() -> Inbox.of(linked.resolve("course"), course)).hasMessageContaining("you are grading with");
     }
+
+    @Test
+    @DisplayName("doesn't include the feedback that grade has packed for a platform, although it looks like a download")
+    void feedback(@TempDir Path folder) throws IOException {
+        var download = Files.createFile(folder.resolve("week-1.zip"));
+        Files.createFile(folder.resolve("moodle-feedback-31-own-topics.zip"));
+        Files.createFile(folder.resolve("canvas-feedback-02-segments.zip"));
+
+        assertThat(new Inbox(folder, null).sent(List.of())).containsExactly(download);
+    }
 }
