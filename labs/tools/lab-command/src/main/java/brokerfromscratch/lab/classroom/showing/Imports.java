@@ -117,7 +117,9 @@ record Imports(Term term, Roster roster, boolean withOptional, OutputFiles out, 
         return out.pathOf(name);
     }
 
+    /** A correction can't be scaled while no file of its lab could be graded, because the maximum isn't known then. */
     private Optional<Points> pointsOf(String person, String lab) {
-        return term.counted(person, lab).filter(Term.Row::isFinal).flatMap(withOptional ? Term.Row::total : Term.Row::core);
+        return term.counted(person, lab).filter(Term.Row::isFinal).flatMap(withOptional ? Term.Row::total : Term.Row::core)
+            .filter(points -> points.max() > 0);
     }
 }

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.classroom.running.Grade;
 import brokerfromscratch.lab.classroom.showing.SampleClass;
 import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,17 @@ class CorrectionsTest {
         assertThat(out.resolve("canvas-02-segments.csv")).doesNotExist();
         term.correct().run();
         assertThat(term.marks()).contains("A 6 -");
+    }
+
+    @Test
+    @DisplayName("is left out of a file to import while its lab has no maximum, by which it could be scaled")
+    void withoutMaximum() throws IOException {
+        var unreadable = new Grade(SampleClass.origin("1.zip", "A", "07-groups", ""), "07-groups", Grade.State.NOT_GRADED,
+            Map.of(), List.of(), List.of("it is damaged"), List.of(), Grade.Copies.NONE, List.of(), List.of());
+        var printed = term.correct("A,07,5,").roster(CANVAS.replace("Lab 02", "Lab 07")).run(unreadable);
+        assertThat(out.resolve("canvas-07-groups.csv")).doesNotExist();
+        assertThat(printed).contains("left out (missing, not graded or unknown): A");
+        assertThat(term.marks()).contains("A 6 5");
     }
 
     @ParameterizedTest
