@@ -36,7 +36,7 @@ class DeletedTopicsTest {
     }
 
     @Test
-    @DisplayName("is kept for each broker, even without a replica, until it confirms, so that a backup that is put back later stays")
+    @DisplayName("is kept for each broker, even without a replica, until it confirms, so that a later backup stays")
     void confirmed() {
         var deleted = createAndDelete(1);
 

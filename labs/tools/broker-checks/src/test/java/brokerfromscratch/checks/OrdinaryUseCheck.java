@@ -52,7 +52,8 @@ class OrdinaryUseCheck {
         broker = SmallBroker.start(256, folder, folder.resolve("data"), "group.initial.rebalance.delay.ms=0");
         address = broker.address();
         admin = Admin.create(Map.of("bootstrap.servers", address));
-        admin.createTopics(List.of(new NewTopic("wide", PARTITIONS, (short) 1), new NewTopic("narrow", 1, (short) 1))).all().get();
+        var topics = List.of(new NewTopic("wide", PARTITIONS, (short) 1), new NewTopic("narrow", 1, (short) 1));
+        admin.createTopics(topics).all().get();
     }
 
     @AfterEach
