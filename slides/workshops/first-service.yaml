@@ -13,10 +13,8 @@ parts:
   - title: Commit, and skip nothing
     slides: [10 offsets..step-2, 10 solution-2, developers program, 10 totals, 10 moment, developers dead-letter..outbox]
   - lunch: 60
-  - title: Break a topic, and repair it
-    slides: [team one-copy..more-copies, 13 minimum, team all-three..two-of-three, 19 settings]
-  - title: Retention and schemas
-    slides: [team retention, 28 segments, 40 failure..id, 40 levels..changes]
+  - title: Replicas and retention
+    slides: [team one-copy, team all-three..two-of-three, team retention]
   - break: 10
   - title: Write a failure test
     slides: [team ordinary..fix-2]
@@ -27,9 +25,9 @@ parts:
     slides: [team example..next]
 cuts:
   - late: 15
-    skip: [28 segments, 40 question..id, 40 levels..changes]
+    skip: [team bug-3..fix-3]
   - late: 30
-    skip: [40 levels..changes, team bug-3..fix-3]
+    skip: [team all-three..retention, team bug-3..fix-3]
 farewell: Thank you
 lessons:
   - Keep three copies, and require two in sync.
