@@ -5,7 +5,8 @@ import java.time.Duration;
 /**
  * A rule that is in force. If several rules fit a request, only the oldest one is used.
  *
- * <p>Assert {@link #hits}, or call {@link #await}: a test whose fault never happened passes for the wrong reason.
+ * <p>A test whose fault never happened would pass for the wrong reason. So a rule that has never matched fails its test, unless
+ * you call {@link #cancel} or {@link #optional}. To be sure that it was used for all of its requests, call {@link #await}.
  *
  * <p>Only this project implements it. A release may add methods.
  */
@@ -25,6 +26,9 @@ public interface Fault {
     /** The same with another timeout. */
     void await(Duration timeout);
 
-    /** Spares the requests that have not come yet. */
+    /** Spares the requests that have not come yet. The test may pass even if the rule has never matched. */
     void cancel();
+
+    /** Lets the test pass even if this rule never matches, and returns the rule, which stays in force. */
+    Fault optional();
 }

@@ -105,6 +105,13 @@ public interface TestCluster extends AutoCloseable {
     void beginTest();
 
     /**
+     * Ends all faults, as {@link #repair} does. Call it after each test if you have no {@code WithCluster}.
+     *
+     * @throws AssertionError if a rule has never matched, and is neither cancelled nor {@link Fault#optional optional}
+     */
+    void endTest();
+
+    /**
      * Waits until a group has committed all records of the topics that it is assigned, or has offsets for. A share group must
      * have finished them. Records of open and aborted transactions do not count, but those after an open transaction do.
      *
@@ -165,7 +172,10 @@ public interface TestCluster extends AutoCloseable {
      */
     NextRequests next(int count, String kind);
 
-    /** Ends all faults, also denials and changed passwords, and starts the brokers that are down. Records stay. */
+    /**
+     * Ends all faults, also denials and changed passwords, and starts the brokers that are down. Records stay. A rule that has
+     * never matched still fails its test.
+     */
     void repair();
 
     /** Ends the brokers, frees their ports, and deletes their data. */

@@ -2,9 +2,11 @@ package minibroker.testing;
 
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +20,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /**
  * The cluster of one test class, or of all that share it. JUnit and Spring both find it by its {@link Key}, and it starts for
  * whichever of them asks first. JUnit closes it: as a CloseableResource up to 5.12, and as an AutoCloseable since then.
+ *
+ * <p>It serves one Spring application, because the listeners of two would take each other's records. Each further application
+ * with the same key gets a copy, which is closed with this cluster.
  */
 @SuppressWarnings("deprecation")
 final class ClassCluster implements AutoCloseable, ExtensionContext.Store.CloseableResource {
@@ -34,11 +39,14 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
     private final Key key;
     private final WithCluster wanted;
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
+    private final Map<Class<?>, ClassCluster> ofClass = new ConcurrentHashMap<>();
+    private final Map<Object, ClassCluster> ofApplication = new HashMap<>();        // guarded by itself
     private final Set<String> topics = new HashSet<>();             // guarded by this, like the next three
     private final List<String> unresolvedTopics;
     private Consumer<String> transcript;                            // null unless it is asked for
     private int runningTests;
     private volatile TestCluster cluster;                           // null until it has started
+    private volatile Consumer<Runnable> closer = Runnable::run;
 
     private ClassCluster(Key key) {
         this.key = key;
@@ -66,7 +74,34 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
     }
 
     static boolean isShared(Object cluster) {
-        return OPEN.values().stream().anyMatch(each -> each.wanted.shared() && each.cluster == cluster);
+        return find(cluster).filter(each -> each.wanted.shared()).isPresent();
+    }
+
+    /** Returns nothing if no annotation has started this cluster, or if it is closed. */
+    static Optional<ClassCluster> find(Object cluster) {
+        return OPEN.values().stream().flatMap(ClassCluster::withCopies).filter(each -> each.cluster == cluster).findFirst();
+    }
+
+    private Stream<ClassCluster> withCopies() {
+        return Stream.concat(Stream.of(this), ofClass.values().stream()).distinct();
+    }
+
+    /** Returns this cluster, or its copy if the class has another Spring application than the first one that has asked. */
+    ClassCluster forClass(Class<?> testClass) {
+        return ClusterExtension.springOf(testClass).isEmpty() ? this
+            : ofClass.computeIfAbsent(testClass, any -> forApplication(SpringSupport.applicationOf(testClass)));
+    }
+
+    private ClassCluster forApplication(Object application) {
+        synchronized (ofApplication) {
+            return ofApplication.computeIfAbsent(application, any -> ofApplication.isEmpty() ? this : new ClassCluster(key));
+        }
+    }
+
+    /** Returns the clusters that a test can reach: those of its class, and of the classes around it with the same owner. */
+    List<ClassCluster> around(Class<?> testClass) {
+        return withEnclosing(testClass).filter(each -> ownerOf(each).equals(ownerOf(testClass))).map(this::forClass).distinct()
+            .toList();
     }
 
     /** Returns true if it cannot start before somebody has resolved a placeholder. */
@@ -115,30 +150,29 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
         }
     }
 
-    /** Ends the faults of the test that this thread has run, and returns what could explain its failure. */
-    synchronized List<String> testEnds(boolean hasFailed) {
-        var notes = new ArrayList<String>();
-        if (hasFailed && transcript != null) {
-            notes.add("the last requests and responses:\n" + transcript);
-        }
-        notes.addAll(BrokerLoader.call("faults.LinkedCluster", "endTest", cluster, --runningTests == 0));
-        return notes;
+    /** Ends the faults of the test that this thread has run, and describes each of its rules that should have matched. */
+    synchronized List<String> testEnds() {
+        return BrokerLoader.call("faults.LinkedCluster", "finishTest", cluster, --runningTests == 0);
     }
 
-    /** Lets a user of the cluster end first, so that it does not look for brokers that are gone. */
+    synchronized Optional<String> transcript() {
+        return Optional.ofNullable(transcript).map(text -> "the last requests and responses:\n" + text);
+    }
+
+    /** Runs the action as soon as the last class is done with this cluster. */
     void beforeClose(Runnable action) {
         beforeClose.add(action);
     }
 
+    /** Lets the closer decide when the brokers end, so that their users can end first. */
+    void closeWith(Consumer<Runnable> closer) {
+        this.closer = closer;
+    }
+
     @Override
     public void close() {
-        try {
-            beforeClose.forEach(Runnable::run);
-        } finally {
-            OPEN.remove(key, this);
-            if (cluster != null) {
-                cluster.close();
-            }
-        }
+        OPEN.remove(key, this);
+        withCopies().forEach(each -> each.beforeClose.forEach(Runnable::run));
+        closer.accept(() -> withCopies().map(each -> each.cluster).filter(Objects::nonNull).forEach(TestCluster::close));
     }
 }

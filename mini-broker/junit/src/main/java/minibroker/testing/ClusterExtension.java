@@ -4,6 +4,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -55,18 +56,32 @@ final class ClusterExtension implements BeforeAllCallback, InvocationInterceptor
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        of(context).testBegins(context.getRequiredTestClass().getSimpleName() + ": " + context.getDisplayName());
+        var testClass = context.getRequiredTestClass();
+        var clusters = stored(context).around(testClass);
+        clusters.forEach(cluster -> cluster.testBegins(testClass.getSimpleName() + ": " + context.getDisplayName()));
         context.getStore(NAMESPACE).put(HAS_BEGUN, true);
     }
 
     /** JUnit calls this also if another extension has failed before {@link #beforeEach}. */
     @Override
     public void afterEach(ExtensionContext context) {
-        if (context.getStore(NAMESPACE).remove(HAS_BEGUN) != null) {
-            var failure = context.getExecutionException();
-            var notes = of(context).testEnds(failure.isPresent());
-            failure.ifPresent(thrown -> notes.forEach(note -> thrown.addSuppressed(new Note(note))));
+        if (context.getStore(NAMESPACE).remove(HAS_BEGUN) == null) {
+            return;
         }
+        var clusters = stored(context).around(context.getRequiredTestClass());
+        var transcripts = clusters.stream().flatMap(cluster -> cluster.transcript().stream()).toList();
+        var missed = clusters.stream().flatMap(cluster -> cluster.testEnds().stream()).toList();
+        if (context.getExecutionException().isPresent()) {
+            addNotes(context.getExecutionException().get(), Stream.concat(transcripts.stream(), missed.stream()).toList());
+        } else if (!missed.isEmpty()) {
+            var failure = new AssertionError(String.join("\n", missed));
+            addNotes(failure, transcripts);
+            throw failure;
+        }
+    }
+
+    private static void addNotes(Throwable failure, List<String> notes) {
+        notes.forEach(note -> failure.addSuppressed(new Note(note)));
     }
 
     /** JUnit refuses a parameter that two extensions support, so one that Spring fills is left to Spring. */
@@ -77,14 +92,14 @@ final class ClusterExtension implements BeforeAllCallback, InvocationInterceptor
         }
         var isForSpring = isAutowired(parameter.getParameter())
             || parameter.getDeclaringExecutable() instanceof Constructor<?> constructor && isAutowired(constructor)
-            || springOf(context).map(ReflectionSupport::newInstance)
+            || springOf(context.getRequiredTestClass()).map(ReflectionSupport::newInstance)
                 .filter(spring -> ((ParameterResolver) spring).supportsParameter(parameter, context)).isPresent();
         return !isForSpring;
     }
 
     /** Returns Spring's extension if the test has it. Only its name is used, because a project may not have Spring. */
-    private static Optional<? extends Class<?>> springOf(ExtensionContext context) {
-        return ClassCluster.withEnclosing(context.getRequiredTestClass())
+    static Optional<? extends Class<?>> springOf(Class<?> testClass) {
+        return ClassCluster.withEnclosing(testClass)
             .flatMap(each -> AnnotationSupport.findRepeatableAnnotations(each, ExtendWith.class).stream())
             .flatMap(each -> Stream.of(each.value())).filter(extension -> extension.getName().equals(SPRING)).findFirst();
     }
@@ -100,9 +115,9 @@ final class ClusterExtension implements BeforeAllCallback, InvocationInterceptor
 
     /** If the brokers need the value of a placeholder, this lets Spring start them. */
     private static ClassCluster of(ExtensionContext context) {
-        var cluster = stored(context);
+        var cluster = stored(context).forClass(context.getRequiredTestClass());
         if (cluster.needsResolver()) {
-            springOf(context)
+            springOf(context.getRequiredTestClass())
                 .flatMap(spring -> ReflectionSupport.findMethod(spring, "getApplicationContext", ExtensionContext.class))
                 .ifPresent(load -> ReflectionSupport.invokeMethod(load, null, context));
         }
@@ -140,14 +155,24 @@ final class ClusterExtension implements BeforeAllCallback, InvocationInterceptor
      */
     private static void inject(ClassCluster ofClass, Class<?> testClass, Object test) {
         var cluster = ofClass.cluster();
-        Predicate<Field> isWanted = field -> field.getType() == TestCluster.class && !Modifier.isFinal(field.getModifiers())
-            && Modifier.isStatic(field.getModifiers()) == (test == null);
-        for (var field : ReflectionSupport.findFields(testClass, isWanted, HierarchyTraversalMode.TOP_DOWN)) {
+        for (var field : clusterFields(testClass, test == null)) {
             Predicate<Object> isFree = old -> old == null || test == null && old != cluster && ClassCluster.isShared(old);
             if (replace(field, test, isFree, cluster) && test == null) {
                 ofClass.beforeClose(() -> replace(field, null, old -> old == cluster, null));
             }
         }
+    }
+
+    /** Gives a test the cluster of the application whose beans it gets, in place of one that JUnit has given it. */
+    static void redirect(Object test, TestCluster cluster) {
+        clusterFields(test.getClass(), false)
+            .forEach(field -> replace(field, test, old -> old == null || ClassCluster.find(old).isPresent(), cluster));
+    }
+
+    private static List<Field> clusterFields(Class<?> testClass, boolean areStatic) {
+        Predicate<Field> isWanted = field -> field.getType() == TestCluster.class && !Modifier.isFinal(field.getModifiers())
+            && Modifier.isStatic(field.getModifiers()) == areStatic;
+        return ReflectionSupport.findFields(testClass, isWanted, HierarchyTraversalMode.TOP_DOWN);
     }
 
     private static boolean replace(Field field, Object test, Predicate<Object> expected, TestCluster value) {

@@ -1,56 +1,58 @@
 package minibroker.testing;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.context.ApplicationContext;
+import java.util.Set;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContext;
 
 /**
- * The application contexts on one cluster. Spring would keep each running until the JVM ends. Its listeners would take the
- * records of a later class with another context, and in the end call a port that is free for others. So a context is closed as
- * soon as only other contexts are in use, and at the latest with the cluster. Thread-safe.
+ * The application contexts of all test classes, with or without a cluster. Spring would keep each running until the JVM ends, but
+ * one must not outlive its cluster. Closing only that one could drop the tables of a database that the others use. So we close
+ * them all together, while no class is running, and Spring starts again those that a later class needs. Thread-safe.
  */
 final class SpringApplications {
-    private static final Map<ClassCluster, SpringApplications> OPEN = new ConcurrentHashMap<>();
+    static final SpringApplications ALL = new SpringApplications();
 
-    private final Map<Class<?>, TestContext> running = new HashMap<>();
-    private final Map<ApplicationContext, TestContext> ofEndedClasses = new HashMap<>();
+    private final Set<Class<?>> running = new HashSet<>();
+    private final Map<ConfigurableApplicationContext, TestContext> cached = new HashMap<>();
+    private final List<Runnable> clustersToClose = new ArrayList<>();
 
-    private SpringApplications(ClassCluster cluster) {
-        cluster.beforeClose(() -> OPEN.remove(cluster).close(HierarchyMode.EXHAUSTIVE));
-    }
-
-    static SpringApplications on(ClassCluster cluster) {
-        return OPEN.computeIfAbsent(cluster, SpringApplications::new);
-    }
+    private SpringApplications() {}
 
     synchronized void classBegins(TestContext test) {
-        running.put(test.getTestClass(), test);
-        close(HierarchyMode.CURRENT_LEVEL);
+        running.add(test.getTestClass());
     }
 
     synchronized void classEnds(TestContext test) {
         running.remove(test.getTestClass());
-        if (test.hasApplicationContext()) {
-            ofEndedClasses.put(test.getApplicationContext(), test);
+        cached.keySet().removeIf(context -> !context.isActive());
+        if (test.hasApplicationContext() && test.getApplicationContext() instanceof ConfigurableApplicationContext context) {
+            cached.put(context, test);
         }
-        if (!running.isEmpty()) {
-            close(HierarchyMode.CURRENT_LEVEL);
-        }
+        closeIfIdle();
     }
 
-    /** Closes the contexts that no running class uses. It starts none, because a class may not be ready for that yet. */
-    private synchronized void close(HierarchyMode mode) {
-        running.values().stream().filter(TestContext::hasApplicationContext).map(TestContext::getApplicationContext)
-            .forEach(ofEndedClasses::remove);
-        ofEndedClasses.forEach((context, test) -> {
-            if (((ConfigurableApplicationContext) context).isActive()) {    // otherwise, Spring would close its successor
-                test.markApplicationContextDirty(mode);
-            }
-        });
-        ofEndedClasses.clear();
+    /** Closes all contexts and then a cluster: immediately, or when the outer or parallel classes have ended. */
+    synchronized void closeBefore(Runnable closeCluster) {
+        clustersToClose.add(closeCluster);
+        closeIfIdle();
+    }
+
+    private void closeIfIdle() {
+        if (clustersToClose.isEmpty() || !running.isEmpty()) {
+            return;
+        }
+        try {
+            cached.values().forEach(test -> test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE));
+        } finally {
+            cached.clear();
+            clustersToClose.forEach(Runnable::run);
+            clustersToClose.clear();
+        }
     }
 }

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
@@ -13,20 +15,21 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
 /**
- * Gives Spring the cluster of a test class. Spring finds this class in {@code META-INF/spring.factories}; nothing else refers to
- * it, so a project without Spring never loads it.
+ * Gives Spring the cluster of a test class. Spring finds this class in {@code META-INF/spring.factories}, and we call it only
+ * for a class with Spring's extension, so a project without Spring never loads it.
  */
-final class SpringSupport implements ContextCustomizerFactory, TestExecutionListener {
+final class SpringSupport implements ContextCustomizerFactory, TestExecutionListener, Ordered {
     /** These are set even if the application has none of them. The last one is that of {@code @EmbeddedKafka}. */
     private static final List<String> PROPERTIES = List.of("spring.kafka.bootstrap-servers",
         "spring.kafka.producer.bootstrap-servers", "spring.kafka.consumer.bootstrap-servers",
         "spring.kafka.streams.bootstrap-servers", "spring.embedded.kafka.brokers");
 
     /** Spring shares a context between tests with equal customizers, so only between those with the same cluster. */
-    private record AddressOf(ClassCluster.Key key) implements ContextCustomizer {
+    private record AddressOf(ClassCluster owner) implements ContextCustomizer {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-            var cluster = ClassCluster.of(key).cluster(context.getEnvironment()::resolveRequiredPlaceholders);
+            owner.closeWith(SpringApplications.ALL::closeBefore);
+            var cluster = owner.forClass(configuration.getTestClass()).cluster(context.getEnvironment()::resolveRequiredPlaceholders);
             var addresses = new HashMap<String, Object>();
             PROPERTIES.forEach(name -> addresses.put(name, cluster.bootstrapServers()));
             addresses.put("spring.kafka.streams.state-dir", cluster.streamsSettings("any").get("state.dir"));
@@ -48,23 +51,50 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
         }
     }
 
+    /** Returns Spring's key for a class's context, without starting it. A hierarchy of contexts counts as one application. */
+    static Object applicationOf(Class<?> testClass) {
+        var configuration = BootstrapUtils.resolveTestContextBootstrapper(testClass).buildMergedContextConfiguration();
+        while (configuration.getParent() != null) {
+            configuration = configuration.getParent();
+        }
+        return configuration;
+    }
+
     @Override
     public ContextCustomizer createContextCustomizer(Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-        return ClassCluster.ownerOf(testClass).map(ClassCluster.Key::of).map(AddressOf::new).orElse(null);
+        return clusterOf(testClass).map(AddressOf::new).orElse(null);
+    }
+
+    /** A class begins before any other listener can use its context, and ends after the last one has. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
     }
 
     @Override
     public void beforeTestClass(TestContext test) {
-        applicationsOf(test).ifPresent(applications -> applications.classBegins(test));
+        SpringApplications.ALL.classBegins(test);
+    }
+
+    /** With {@code PER_CLASS}, this comes first. Spring 7 also gives an outer instance the beans of its nested class. */
+    @Override
+    public void prepareTestInstance(TestContext test) {
+        SpringApplications.ALL.classBegins(test);
+        clusterOf(test.getTestClass()).map(owner -> owner.forClass(test.getTestClass()))
+            .filter(cluster -> !cluster.needsResolver() && hasSameOwner(test))
+            .ifPresent(cluster -> ClusterExtension.redirect(test.getTestInstance(), cluster.cluster()));
+    }
+
+    private static boolean hasSameOwner(TestContext test) {
+        return ClassCluster.ownerOf(test.getTestInstance().getClass()).equals(ClassCluster.ownerOf(test.getTestClass()));
     }
 
     @Override
     public void afterTestClass(TestContext test) {
-        applicationsOf(test).ifPresent(applications -> applications.classEnds(test));
+        SpringApplications.ALL.classEnds(test);
     }
 
-    private static Optional<SpringApplications> applicationsOf(TestContext test) {
-        return ClassCluster.ownerOf(test.getTestClass()).map(ClassCluster.Key::of).map(ClassCluster::of)
-            .map(SpringApplications::on);
+    private static Optional<ClassCluster> clusterOf(Class<?> testClass) {
+        return ClassCluster.ownerOf(testClass).map(ClassCluster.Key::of).map(ClassCluster::of);
     }
 }

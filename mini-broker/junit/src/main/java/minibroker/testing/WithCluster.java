@@ -12,8 +12,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Gives a test class a cluster of its own, which its {@code @Nested} classes share. Parameters and fields of the type {@link
  * TestCluster} get it, and Spring gets its address as {@code spring.kafka.bootstrap-servers}.
  *
- * <p>After each test, all faults end, but records and groups stay. After the last test, the cluster is deleted.
- * With Spring, topics, settings, users and ACLs can have placeholders: {@code "${orders.topic}"}.
+ * <p>After each test, all faults end, but records and groups stay. A rule that has never matched fails its test; see {@link
+ * Fault}. After the last test, the cluster is deleted.
+ *
+ * <p>With Spring, a class that has another application context gets another cluster, even if it's nested or shared. Topics,
+ * settings, users and ACLs can have placeholders: {@code "${orders.topic}"}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

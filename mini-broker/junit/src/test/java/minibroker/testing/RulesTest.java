@@ -117,12 +117,12 @@ class RulesTest {
     @Test
     @DisplayName("does not count what the client cannot notice, and names what it has seen")
     void unnoticed() throws Exception {
-        var lost = cluster.next("Produce").loseResponse();
+        var lost = cluster.next("Produce").loseResponse().optional();
         try (var producer = Orders.producer(cluster, Map.of("acks", "0", "client.id", "till"))) {
             producer.send(new ProducerRecord<>("unanswered", "first"));
         }
         cluster.awaitRecords("unanswered", 1);
-        var failed = cluster.next("Metadata").failWith("TOPIC_AUTHORIZATION_FAILED");
+        var failed = cluster.next("Metadata").failWith("TOPIC_AUTHORIZATION_FAILED").optional();
         try (var admin = Admin.create(cluster.adminSettings())) {
             admin.listTopics().names().get();
         }

@@ -41,7 +41,7 @@ class WaitsTest {
             write(producer, "committed").commitTransaction();
             write(producer, "open");
             consumer.commitSync(Map.of(new TopicPartition("payments", 0), new OffsetAndMetadata(3)));
-            var fault = cluster.next("Fetch").failWith("TOPIC_AUTHORIZATION_FAILED");
+            var fault = cluster.next("Fetch").failWith("TOPIC_AUTHORIZATION_FAILED").optional();
 
             assertThat(cluster.awaitRecords("payments", 1)).containsExactly("committed");
             assertThatThrownBy(() -> cluster.awaitRecords("payments", 2, Duration.ZERO)).hasMessage("""

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -36,6 +37,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import shop.Orders;
 
 @Tag("long")
+@Isolated
 @DisplayName("Test classes with @WithCluster")
 class WaysToWriteTest {
     @Test
@@ -51,14 +53,6 @@ class WaysToWriteTest {
     @DisplayName("that run in parallel on one cluster each end their own rules")
     void parallel() {
         assertThat(failuresOf(true, Quick.class, Slow.class)).isEmpty();
-    }
-
-    @Test
-    @DisplayName("that share a cluster, but not a context of Spring, never run beside each other's application")
-    void severalContexts() {
-        assertThat(failuresOf(false, Plain.class, WithOtherProperty.class)).isEmpty();
-
-        assertThat(Plain.CONTEXTS).hasSize(2).doesNotHaveDuplicates().noneMatch(context -> context.isActive());
     }
 
     @Test
@@ -137,7 +131,7 @@ class WaysToWriteTest {
             assertThat(CLUSTERS).containsOnly(cluster);
             assertThat(partitionsOf(cluster, "orders")).isEqualTo(1);
             assertThat(partitionsOf(cluster, "created-on-demand")).isEqualTo(3);
-            cluster.next(1000, "Metadata").failWith("TOPIC_AUTHORIZATION_FAILED");
+            cluster.next(1000, "Metadata").failWith("TOPIC_AUTHORIZATION_FAILED").optional();
             cluster.kill(1);
         }
     }
@@ -153,21 +147,6 @@ class WaysToWriteTest {
             super(cluster, context);
         }
     }
-
-    @WithCluster(shared = true)
-    @SpringJUnitConfig(Base.Beans.class)
-    static class Plain {
-        static final List<ConfigurableApplicationContext> CONTEXTS = new CopyOnWriteArrayList<>();
-
-        @Test
-        void isAlone(ConfigurableApplicationContext context) {
-            assertThat(CONTEXTS).noneMatch(earlier -> earlier.isActive());
-            CONTEXTS.add(context);
-        }
-    }
-
-    @TestPropertySource(properties = "other=true")
-    static class WithOtherProperty extends Plain {}
 
     @WithCluster(shared = true, topics = "orders")
     static class Interrupts {
@@ -187,7 +166,7 @@ class WaysToWriteTest {
         @Test
         @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
         void endsFirst(TestCluster cluster) throws InterruptedException {
-            cluster.next(1000, "Metadata").forTopic("quick").failWith("TOPIC_AUTHORIZATION_FAILED");
+            cluster.next(1000, "Metadata").forTopic("quick").failWith("TOPIC_AUTHORIZATION_FAILED").optional();
             Slow.HAS_RULE.await();
         }
 
@@ -240,7 +219,7 @@ class WaysToWriteTest {
         @Test
         void earlier(TestCluster cluster) {
             var ofPrefix = cluster.next("Metadata").from("earl*").delayBy(Duration.ZERO);
-            var ofWholeId = cluster.next("Metadata").from("earl").delayBy(Duration.ZERO);
+            var ofWholeId = cluster.next("Metadata").from("earl").delayBy(Duration.ZERO).optional();
             try (var consumer = Orders.consumer(cluster, Map.of("client.id", "earlier"))) {
                 consumer.listTopics();
                 consumer.listTopics();

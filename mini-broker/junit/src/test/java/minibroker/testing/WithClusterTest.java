@@ -45,6 +45,28 @@ class WithClusterTest {
     }
 
     @Test
+    @DisplayName("fails a test whose rule never matched, even after a repair, unless the rule is cancelled or optional")
+    void unmatchedRules() {
+        var summary = run(Unmatched.class);
+
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(2);
+        assertThat(summary.getFailures()).map(failure -> failure.getException().getMessage()).satisfiesExactlyInAnyOrder(
+            message -> assertThat(message).contains("never matched: Produce", "optional()"),
+            message -> assertThat(message).contains("never matched: OffsetCommit").doesNotContain("Fetch"));
+    }
+
+    @Test
+    @DisplayName("has a stand-in for other frameworks, which names an unmatched rule once")
+    void endTest() {
+        try (var cluster = Clusters.start(1, Map.of())) {
+            cluster.next("Produce").loseResponse();
+
+            assertThatThrownBy(cluster::endTest).isInstanceOf(AssertionError.class).hasMessageContaining("matched: Produce");
+            cluster.endTest();
+        }
+    }
+
+    @Test
     @DisplayName("opens a fixed port, says so if that is taken, and frees it again")
     void fixedPort() throws IOException {
         int port;
@@ -93,7 +115,7 @@ class WithClusterTest {
                 data = Path.of(admin.describeLogDirs(List.of(1)).allDescriptions().get().get(1).keySet().iterator().next());
             }
             assertThat(data).exists();
-            cluster.next(1000, "Produce").failWith("INVALID_RECORD");
+            cluster.next(1000, "Produce").failWith("INVALID_RECORD").optional();
             cluster.kill(1);
         }
 
@@ -113,6 +135,33 @@ class WithClusterTest {
             void shares(TestCluster cluster) {
                 assertThat(cluster).isSameAs(ofClass);
             }
+        }
+    }
+
+    @WithCluster
+    static class Unmatched {
+        TestCluster cluster;
+
+        @Test
+        void forgotten() {
+            cluster.next("Produce").loseResponse();
+        }
+
+        @Test
+        void repaired() {
+            cluster.next("OffsetCommit").loseResponse();
+            cluster.repair();
+            cluster.next("Fetch").loseResponse().cancel();
+        }
+
+        @Test
+        void cancelled() {
+            cluster.next("Produce").loseResponse().cancel();
+        }
+
+        @Test
+        void optional() {
+            cluster.next("Produce").loseResponse().optional();
         }
     }
 

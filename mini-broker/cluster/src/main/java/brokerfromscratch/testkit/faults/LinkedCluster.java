@@ -27,8 +27,6 @@ import minibroker.testing.NextRequests;
 import minibroker.testing.StoredRecord;
 import minibroker.testing.TestCluster;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A cluster with a link in front of each broker, on which rules and observers see the requests of clients. The brokers advertise
@@ -39,7 +37,6 @@ public final class LinkedCluster implements Cluster, TestCluster {
     /** The requests between brokers that {@link #observeElections} shows. */
     public static final Set<ApiKeys> ELECTION = Set.of(ApiKeys.VOTE, ApiKeys.BEGIN_QUORUM_EPOCH);
 
-    private static final Logger LOG = LoggerFactory.getLogger("minibroker.testing");
     private static final List<Listener> BETWEEN_BROKERS = List.of(Listener.QUORUM, Listener.BROKERS);
     private static final Duration ELECTION_POLL = Duration.ofMillis(25);
 
@@ -390,9 +387,17 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public synchronized void repair() {
-        rules.forEach(Rule::cancel);
+        rules.forEach(Rule::end);
         if (!breakers.isEmpty()) {
             despiteInterrupt(this::repairBrokers);
+        }
+    }
+
+    @Override
+    public void endTest() {
+        var missed = finishTest(true);
+        if (!missed.isEmpty()) {
+            throw new AssertionError(String.join("\n", missed));
         }
     }
 
@@ -401,19 +406,18 @@ public final class LinkedCluster implements Cluster, TestCluster {
      * are repaired by the last test that has broken any.
      *
      * @param isAlone true if no other test runs; then all faults end, whichever thread has made them
-     * @return an explanation of each of its rules that has never matched
+     * @return an explanation of each of its rules that should have matched, and never has
      */
-    public synchronized List<String> endTest(boolean isAlone) {
+    public synchronized List<String> finishTest(boolean isAlone) {
         var own = rules.stream().filter(rule -> isAlone || rule.author() == Thread.currentThread()).toList();
-        var unused = own.stream().filter(rule -> !rule.isOver() && rule.hits() == 0)
-            .map(rule -> "a rule has never matched: " + rule.explanation()).toList();
-        unused.forEach(LOG::warn);
+        var missed = own.stream().filter(Rule::isMissed).map(rule -> "a rule has never matched: " + rule.explanation()
+            + "\nCreate it before its request is sent, and await() it. If it need not match, call optional() on it.").toList();
         own.forEach(Rule::cancel);
         tests.end();
         if (isAlone ? !breakers.isEmpty() : breakers.remove(Thread.currentThread()) && breakers.isEmpty()) {
             despiteInterrupt(this::repairBrokers);
         }
-        return unused;
+        return missed;
     }
 
     private void needsRepair() {
@@ -444,7 +448,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     }
 
     Fault add(Rule rule) {
-        rules.removeIf(Rule::isOver);
+        rules.removeIf(each -> each.isOver() && !each.isMissed());
         rule.setAuthor(tests.thread());
         rules.add(rule);
         return rule;

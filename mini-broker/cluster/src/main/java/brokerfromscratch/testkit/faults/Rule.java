@@ -45,7 +45,8 @@ final class Rule implements Fault {
     private final Map<String, Set<String>> seen = new TreeMap<>();          // by client; guarded by this, like the next ones
     private int taken;
     private int hits;
-    private boolean isCancelled;
+    private boolean isEnded;
+    private boolean isOptional;
 
     Rule(Selection requests, Effect effect) {
         this.requests = requests;
@@ -89,7 +90,7 @@ final class Rule implements Fault {
 
     /** Returns true if the rule may be used once more. Then the caller must call {@link #hit} or {@link #giveBack}. */
     synchronized boolean take() {
-        if (isCancelled || taken == requests.count()) {
+        if (isEnded || taken == requests.count()) {
             return false;
         }
         taken++;
@@ -107,7 +108,7 @@ final class Rule implements Fault {
     }
 
     synchronized boolean isOver() {
-        return isCancelled || hits == requests.count();
+        return isEnded || hits == requests.count();
     }
 
     @Override
@@ -132,8 +133,24 @@ final class Rule implements Fault {
 
     @Override
     public synchronized void cancel() {
-        isCancelled = true;
+        optional();
+        end();
+    }
+
+    @Override
+    public synchronized Fault optional() {
+        isOptional = true;
+        return this;
+    }
+
+    synchronized void end() {
+        isEnded = true;
         notifyAll();
+    }
+
+    /** Returns true if its test must not pass yet. */
+    synchronized boolean isMissed() {
+        return hits == 0 && !isOptional;
     }
 
     /** Returns the rule in words, and what the clients have sent since it was made. */

@@ -20,7 +20,7 @@ class InvoiceTest {
 
     @AfterEach
     void endFaults() {
-        cluster.repair();
+        cluster.endTest();
     }
 
     @Test
