@@ -34,9 +34,9 @@ public final class HelpPages {
             || Stream.of(arguments).anyMatch(List.of("-h", "--help")::contains);
     }
 
-    /** Returns the code block below the heading of the named command, or below {@code ## lab} if the page has no such command. */
+    /** Returns the code block below the heading of the named command, or below {@code ### lab} if there is no such command. */
     static List<String> helpOf(List<String> page, String... arguments) {
-        var heading = "## lab";
+        var heading = "### lab";
         for (var word : arguments) {
             if (page.contains(heading + " " + word)) {
                 heading += " " + word;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -16,19 +15,30 @@ import picocli.CommandLine;
 @DisplayName("COMMANDS.md, from which the help comes before the first build,")
 class CommandsPageTest {
     private static final Path PAGE = Path.of("../lab-command/COMMANDS.md");
+    private static final String MARK = "CONTRIBUTING.md says how. -->\n";
 
     @Test
-    @DisplayName("has the help of each command, as the command itself prints it")
+    @DisplayName("has the help of each command, as the command itself prints it, apart from the line on --help")
     void agrees() throws IOException {
         var page = Files.readString(PAGE);
-        var expected = page.substring(0, page.indexOf("\n## lab\n")) + sections(Lab.commandLine())
-            .replaceFirst("\n## lab demo\n", Matcher.quoteReplacement(allCommands()) + "$0");
+        var expected = page.substring(0, page.indexOf(MARK) + MARK.length()) + generated();
         if (Boolean.getBoolean("commands.update")) {
             Files.writeString(PAGE, expected);
         }
 
         assertThat(PAGE).as("labs/tools/lab-command/COMMANDS.md is stale; run: mvn verify -Pgenerate")
             .usingCharset(UTF_8).hasContent(expected);
+    }
+
+    /** Returns the short help, then the commands by purpose, beginning with a learner's, and last the complete list. */
+    private static String generated() {
+        var lab = Lab.commandLine();
+        var text = new StringBuilder("\n## Where to begin\n" + section("lab", lab));
+        CommandGroups.GROUPS.forEach((title, names) -> {
+            text.append("\n## ").append(title).append('\n');
+            names.forEach(name -> text.append(sections(lab.getSubcommands().get(name))));
+        });
+        return text + "\n## All commands in one list\n" + allCommands();
     }
 
     private static String allCommands() {
@@ -38,8 +48,9 @@ class CommandsPageTest {
     }
 
     private static String section(String heading, CommandLine command) {
-        var help = command.getUsageMessage().lines().map(String::stripTrailing).collect(Collectors.joining("\n"));
-        return "\n## " + heading + "\n\n```\n" + help + "\n```\n";
+        var help = command.getUsageMessage().lines().filter(line -> !line.startsWith("  -h, --help "))
+            .map(String::stripTrailing).collect(Collectors.joining("\n"));
+        return "\n### " + heading + "\n\n```\n" + help + "\n```\n";
     }
 
     private static String sections(CommandLine command) {

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.main;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class CommandGroups implements IHelpSectionRenderer {
     private static final List<String> WORK = List.of("start", "watch", "check", "moment");
     private static final List<String> STUCK = List.of("hint", "solution", "reset", "which");
-    private static final Map<String, List<String>> GROUPS = groups();
+    static final Map<String, List<String>> GROUPS = groups();
     private static final String FIRST_EVENING = """
 
         We recommend that you build the small broker, task by task:
@@ -37,15 +38,15 @@ final class CommandGroups implements IHelpSectionRenderer {
 
     private static Map<String, List<String>> groups() {
         var groups = new LinkedHashMap<String, List<String>>();
-        groups.put("Try it", List.of("demo", "run", "console", "look", "kafka", "zookeeper", "site", "connect", "compare"));
         groups.put("Work through the labs", WORK);
         groups.put("Stuck", STUCK);
-        groups.put("Look inside", List.of("break", "diagnose", "incident", "jshell"));
         groups.put("Read", List.of("book", "slides"));
+        groups.put("Try it", List.of("demo", "run", "console", "look", "kafka", "zookeeper", "site", "connect", "compare"));
+        groups.put("Look inside", List.of("break", "diagnose", "incident", "jshell"));
         groups.put("In a class", List.of("hand-in", "grade"));
         groups.put("Set up", List.of("doctor", "import", "completion"));
         groups.put("For authors", List.of("author"));
-        return groups;
+        return Collections.unmodifiableMap(groups);
     }
 
     /** Returns true for a command with which a learner does a lab. */
