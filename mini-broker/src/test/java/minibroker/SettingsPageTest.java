@@ -30,6 +30,9 @@ class SettingsPageTest {
     private static final Pattern NAME_IN_SOURCE = Pattern.compile("(Setting\\.(?:<\\w+>)?of\\(\\s*)?\"([a-z0-9.]+)\"");
     private static final Pattern CODE_IN_TEXT = Pattern.compile("\\w+([.:=_@/;]+\\w+)+(,\\.{3})?|__\\w+|\\*");
     private static final List<Object> UNLIMITED = List.of(Integer.MAX_VALUE, Long.MAX_VALUE, Double.MAX_VALUE);
+    private static final String AT_RUN_TIME = "Changes at run time";
+    private static final Map<String, String> CAPTIONS = Map.of("no", "A change needs a restart.",
+            "yes", "These can change at run time.", "only for a group", "Only a group's own value can change at run time.");
     private static final String TIMES = ".*\\.(ms|minutes)";
     private static final String SIZES = ".*\\.(bytes|size).*";
     private static final List<Unit> UNITS = List.of(new Unit(TIMES, 86_400_000, "d"), new Unit(TIMES, 3_600_000, "h"),
@@ -87,7 +90,7 @@ class SettingsPageTest {
 
     private List<List<String>> table(String kind, Pattern names) {
         var rows = new ArrayList<List<String>>();
-        var header = List.of("Broker setting", "Default", "Changes at run time", "Meaning");
+        var header = List.of("Broker setting", "Default", AT_RUN_TIME, "Meaning");
         rows.add(kind.equals("broker") ? header : after(kind.equals("topic") ? "Topic setting" : "Group setting", header));
         for (var setting : List.copyOf(withoutRow.get(kind).values())) {
             if (names.matcher(setting.name()).find()) {
@@ -95,7 +98,24 @@ class SettingsPageTest {
                 rows.add(kind.equals("broker") ? brokersRow(setting) : sharedRow(kind, setting));
             }
         }
-        return rows;
+        return withoutUniformColumn(rows);
+    }
+
+    /** If all settings agree on whether they change at run time, a caption says that in place of the column. */
+    private static List<List<String>> withoutUniformColumn(List<List<String>> rows) {
+        var column = rows.getFirst().indexOf(AT_RUN_TIME);
+        var answers = rows.stream().skip(1).map(row -> row.get(column)).distinct().toList();
+        if (answers.size() != 1) {
+            return rows;
+        }
+        var table = new ArrayList<List<String>>();
+        table.add(List.of(CAPTIONS.get(answers.getFirst())));
+        for (var row : rows) {
+            var cells = new ArrayList<>(row);
+            cells.remove(column);
+            table.add(cells);
+        }
+        return table;
     }
 
     private List<String> brokersRow(Setting<?> setting) {
@@ -112,7 +132,8 @@ class SettingsPageTest {
 
     private static String meaningOf(Setting<?> setting) {
         assertThat(setting.documentation()).as("the meaning of " + setting.name()).endsWith(".").contains(" ");
-        return CODE_IN_TEXT.matcher(setting.documentation()).replaceAll("`$0`");
+        var meaning = setting.documentation().replace("Only the default is accepted: t", "T");     // their heading says that
+        return CODE_IN_TEXT.matcher(meaning).replaceAll("`$0`");
     }
 
     private static String defaultOf(Setting<?> setting) {
