@@ -35,8 +35,8 @@ record Sources(Path root, Course course) {
     /** Background, exercises, help at work, teaching, and then the references. */
     private static final List<String> BACK_PAGES = List.of("when-to-use-kafka.adoc", "why-kafka-is-fast.adoc",
         "then-and-now.adoc", "word-count-in-three-terminals.adoc", "one-hour-in-jshell.adoc", "connect.adoc", "topic-worksheet.adoc",
-        "errors.adoc", "runbooks.adoc", "learning-with-an-assistant.adoc", "teaching.adoc", "grading.adoc", "jshell.adoc",
-        "protocol.adoc", "further-reading.adoc", "glossary.adoc");
+        "errors.adoc", "runbooks.adoc", "learning-with-an-assistant.adoc", "teaching.adoc", "mistakes-and-questions.adoc",
+        "grading.adoc", "jshell.adoc", "protocol.adoc", "further-reading.adoc", "glossary.adoc");
 
     record Subject(String name, Path page) {}
 

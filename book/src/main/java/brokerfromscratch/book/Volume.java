@@ -29,8 +29,8 @@ enum Volume {
     private static final Set<Path> IN_BOTH = inTheBook("before-you-start/1-kafka-as-its-user.adoc",
         "before-you-start/2-bytes-in-java.adoc", "glossary.adoc");
     /** The references for instructors and tools, which are used at a computer, and the program that repeats volume 1. */
-    private static final Set<Path> IN_NEITHER =
-        inTheBook("teaching.adoc", "grading.adoc", "jshell.adoc", "playground.adoc", "small-broker.adoc");
+    private static final Set<Path> IN_NEITHER = inTheBook("teaching.adoc", "mistakes-and-questions.adoc",
+        "grading.adoc", "jshell.adoc", "playground.adoc", "small-broker.adoc");
 
     private final String fileName;
     private final String subtitle;

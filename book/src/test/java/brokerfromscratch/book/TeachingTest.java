@@ -30,9 +30,21 @@ class TeachingTest {
     }
 
     @Test
+    @DisplayName("opens with a table that leads to each format, and recommends two")
+    void formats() throws IOException {
+        var page = Files.readString(PAGE);
+        var table = page.split("\\|===")[1];
+        var formats = Pattern.compile("\\[#([\\w-]+)]\n== ").matcher(page.split("\\[\\[offline]]")[0]).results()
+            .map(heading -> heading.group(1)).filter(id -> !id.equals("choose")).toList();
+
+        assertThat(formats).hasSizeGreaterThan(9).allSatisfy(id -> assertThat(table).contains("<<" + id + ","));
+        assertThat(table.lines().filter(row -> row.startsWith("|*Recommended:*"))).hasSize(2);
+    }
+
+    @Test
     @DisplayName("asks three questions at the end of each lab")
     void debriefs() throws IOException {
-        var page = Files.readString(PAGE);
+        var page = Files.readString(PAGE.resolveSibling("mistakes-and-questions.adoc"));
         var labs = Sources.of(ROOT).course().chapters().stream().map(chapter -> chapter.folder())
             .filter(folder -> Files.exists(LabSteps.yaml(ROOT, folder))).map(folder -> folder.substring(0, 2));
         for (var lab : labs.toList()) {
