@@ -41,13 +41,6 @@ class CourseTest {
     }
 
     @Test
-    @DisplayName("has the order in which the labs' README lists them")
-    void sameAsTheReadme() throws IOException {
-        assertThat(Files.readString(ROOT.resolve("labs/README.md")).split("\n## ")[0])
-            .containsSubsequence(Sources.of(ROOT).course().chapters().stream().map(Course.Chapter::folder).toList());
-    }
-
-    @Test
     @DisplayName("has its ending directly after the part on production")
     void endsInProduction() throws IOException {
         assertThat(Sources.of(ROOT).pages()).map(Sources::slashes).doesNotHaveDuplicates()

@@ -12,7 +12,24 @@ import java.util.Objects;
  * </pre>
  *
  * The last text is always shown, so it has only facts: the input, and why the expected value is right. Many mistakes fail in the
- * same place, so a cause needs a condition that tells its mistake from the others.
+ * same place, so a cause needs a condition that tells its mistake from the others. Many mistakes return {@code false} or an
+ * empty list, so such a result shows a cause only if the ordinary case has passed before.
+ *
+ * <ul>
+ *   <li><b>A wrong number does not prove a cause.</b> Ask which other mistake gives the same number, and tell the two apart with
+ *       an earlier example or a second call. If you cannot, name no cause.
+ *   <li><b>If an assertion tests another requirement than its check does, name that one</b> with {@link #must}, with
+ *       {@link #mustIf} if the value depends on several, or with {@link #judging} for a helper or a call that can throw. The
+ *       failure then shows that requirement, and the check's own stays open. To test that, give a wrong answer
+ *       {@code message: "must-NAME"}.
+ *   <li><b>A requirement names the method that writes a state</b>, not only those that read it, because its text is shown as the
+ *       broken rule.
+ *   <li><b>A title and an example stand alone</b>, because the learner sees only the one that fails, and in a folded step not
+ *       even its title. So they cannot say "the same with", "after that" or "one byte more". Give every value that decides the
+ *       result, including those from earlier calls.
+ *   <li><b>Pass new objects</b>, such as {@code new String(id)}, so that a comparison with {@code ==} fails. You need not name
+ *       that cause, because {@code lab check} does so itself if the check would pass with {@code equals}.
+ * </ul>
  */
 public final class Expect<T> {
     private final String what;

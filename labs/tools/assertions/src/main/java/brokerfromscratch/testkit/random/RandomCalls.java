@@ -12,11 +12,20 @@ import java.util.stream.IntStream;
  * Makes random calls from fixed seeds, and reports the smallest case that fails, as the learner's code has seen it.
  *
  * <p>The calls of a step are the constructor and the public methods of a small public class beside its checks. Their parameters
- * are numbers, booleans, enums and texts; {@link From}, {@link UpTo} and {@link OneOf} limit them. What counts is the text of
- * what they return, {@code toString()} after each call if the class has it, and the exceptions in their {@code throws} clauses.
- * If the finished class throws any other exception, the call was not allowed, and the case ends before it.
+ * are numbers, booleans, enums and texts; {@link From}, {@link UpTo} and {@link OneOf} limit them, and boundary values are
+ * included. What counts is the text of what they return, {@code toString()} after each call if the class has it, and the
+ * exceptions in their {@code throws} clauses. If the finished class throws any other exception, the call was not allowed, and the
+ * case ends before it.
  *
- * <p>{@code -Drandom.percent=1000} runs ten times as many cases.
+ * <p>Return a result sorted or trimmed if the chapter leaves that open. {@link Compared} on a method names a result that you
+ * derive from the learner's, and {@link Shown} on the class shortens the output.
+ *
+ * <p>Leave out calls that the broker never makes, and results that the chapter does not require, because all of a lab's
+ * {@code alternatives} must pass. But allow no result that a named check forbids, and describe different results in clearly
+ * different words.
+ *
+ * <p>A run has 300 cases, and {@code -Drandom.percent=1000} runs ten times as many. {@code mvn verify} skips the random calls
+ * where it would compare our classes with themselves.
  */
 public final class RandomCalls {
     private static final int CASES = 300;
