@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /** Prints the help and the list of the incidents from the manuals, so that nobody waits for a build to read them. */
 public final class HelpPages {
     private static final Pattern INCIDENT = Pattern.compile("\\| (\\w+) \\| (easy|medium|hard) \\| (.+) \\|");
+    private static final String ROOT_HEADING = "### lab";
 
     private HelpPages() {}
 
@@ -35,13 +36,33 @@ public final class HelpPages {
     }
 
     /** Returns the code block below the heading of the named command, or below {@code ### lab} if there is no such command. */
-    static List<String> helpOf(List<String> page, String... arguments) {
-        var heading = "### lab";
+    public static List<String> helpOf(List<String> page, String... arguments) {
+        var heading = ROOT_HEADING;
         for (var word : arguments) {
             if (page.contains(heading + " " + word)) {
                 heading += " " + word;
             }
         }
+        return heading.equals(ROOT_HEADING) && List.of(arguments).contains("--all") ? allCommands(page) : below(heading, page);
+    }
+
+    /** Returns what {@code lab --help --all} prints: the first line of each command's description, under the page's titles. */
+    private static List<String> allCommands(List<String> page) {
+        var shortHelp = below(ROOT_HEADING, page);
+        var lines = new ArrayList<>(shortHelp.subList(0, shortHelp.indexOf("")));
+        for (var line : page.subList(page.indexOf(ROOT_HEADING), page.size())) {
+            if (line.startsWith("## ")) {
+                lines.addAll(List.of("", line.substring("## ".length()) + ":"));
+            } else if (line.matches(ROOT_HEADING + " \\S+")) {
+                var summary = below(line, page).stream().skip(1).filter(text -> !text.startsWith(" ")).findFirst().orElseThrow();
+                lines.add("  %-11s %s".formatted(line.substring(ROOT_HEADING.length() + 1), summary));
+            }
+        }
+        lines.addAll(List.of("", shortHelp.getLast()));
+        return lines;
+    }
+
+    private static List<String> below(String heading, List<String> page) {
         return page.stream().dropWhile(not(heading::equals)).dropWhile(not("```"::equals)).skip(1)
             .takeWhile(not("```"::equals)).toList();
     }

@@ -89,7 +89,7 @@ class BuildTest {
         dmeo --help           | Usage: lab [-h]
         help hint             | Usage: lab hint
         check 02 -h           | Usage: lab check
-        author --help         | Usage: lab author [-h]
+        author --help         | Usage: lab author [OPTIONS]
         author verify --help  | Usage: lab author verify
         """)
     @DisplayName("is replaced by the help of the command, if that is asked for")

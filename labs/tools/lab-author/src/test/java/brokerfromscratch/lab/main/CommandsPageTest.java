@@ -3,9 +3,11 @@ package brokerfromscratch.lab.main;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.HelpPages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -28,9 +30,13 @@ class CommandsPageTest {
 
         assertThat(PAGE).as("labs/tools/lab-command/COMMANDS.md is stale; run: mvn verify -Pgenerate")
             .usingCharset(UTF_8).hasContent(expected);
+        var lab = Lab.commandLine();
+        lab.parseArgs("--help", "--all");
+        assertThat(HelpPages.helpOf(expected.lines().toList(), "--help", "--all")).as("the list of all commands")
+            .containsExactlyElementsOf(helpOf(lab));
     }
 
-    /** Returns the short help, then the commands by purpose, beginning with a learner's, and last the complete list. */
+    /** Returns the short help, then the commands by purpose, beginning with a learner's. */
     private static String generated() {
         var lab = Lab.commandLine();
         var text = new StringBuilder("\n## Where to begin\n" + section("lab", lab));
@@ -38,19 +44,16 @@ class CommandsPageTest {
             text.append("\n## ").append(title).append('\n');
             names.forEach(name -> text.append(sections(lab.getSubcommands().get(name))));
         });
-        return text + "\n## All commands in one list\n" + allCommands();
-    }
-
-    private static String allCommands() {
-        var lab = Lab.commandLine();
-        lab.parseArgs("--help", "--all");
-        return section("lab --all", lab);
+        return text.toString();
     }
 
     private static String section(String heading, CommandLine command) {
-        var help = command.getUsageMessage().lines().filter(line -> !line.startsWith("  -h, --help "))
-            .map(String::stripTrailing).collect(Collectors.joining("\n"));
-        return "\n### " + heading + "\n\n```\n" + help + "\n```\n";
+        return "\n### " + heading + "\n\n```\n" + String.join("\n", helpOf(command)) + "\n```\n";
+    }
+
+    private static List<String> helpOf(CommandLine command) {
+        return command.getUsageMessage().lines().filter(line -> !line.startsWith("  -h, --help ")).map(String::stripTrailing)
+            .toList();
     }
 
     private static String sections(CommandLine command) {

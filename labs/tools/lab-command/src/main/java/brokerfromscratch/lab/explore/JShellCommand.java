@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 
 /** Starts the JDK's JShell with the broker on its class path, and with the testkit's short commands. */
 @Command(name = "jshell", description = {
-    "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic); "
-        + "help() lists them all.",
+    "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic).",
+    "In the shell, help() lists them all.",
     "With a lab number, it uses your code as soon as it compiles, even while a step is red.",
     "With a lab from 31 to 38, it starts an empty small broker built from your code, and the commands connect to it. "
         + "It also has your Kafka Streams programs from labs 12 and 23, and says whose code runs.",

@@ -134,12 +134,21 @@ final class Lab implements Callable<Integer> {
         lab.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         lab.setUsageHelpWidth(130);
         CommandGroups.arrange(lab);
+        abbreviateSynopses(lab);
         lab.getSubcommands().get("kafka").setStopAtPositional(true);        // everything after the tool's name is for the tool
         lab.getSubcommands().get("zookeeper").setStopAtPositional(true);
         lab.setExecutionStrategy(Lab::run);
         lab.setParameterExceptionHandler(Errors::wrongUse);
         lab.setExecutionExceptionHandler((e, commandLine, parsed) -> Errors.failed(e, commandLine, parsed.originalArgs()));
         return lab;
+    }
+
+    /** Each option has its own line in the help, so a synopsis that repeats them only delays the description. */
+    private static void abbreviateSynopses(CommandLine parent) {
+        for (var command : parent.getSubcommands().values()) {
+            command.getCommandSpec().usageMessage().abbreviateSynopsis(true);
+            abbreviateSynopses(command);
+        }
     }
 
     /** Before each command, it looks for labs that have a new edition since the last one. Authors may be writing that edition. */
