@@ -29,9 +29,11 @@ class ClientsTableCheck {
     void results() throws IOException {
         var text = Files.readString(repository().resolve(ResultTable.PAGE));
         var table = text.substring(text.indexOf(ResultTable.BEGIN), text.indexOf(ResultTable.END));
-        assertThat(table.lines().filter(line -> line.startsWith("| ")).map(line -> line.split("\\|")[1].trim()))
-            .as(STALE).containsExactlyElementsOf(
-                Stream.concat(Stream.of("Scenario"), Arrays.stream(Scenario.values()).map(Scenario::title)).toList());
+        var rows = table.lines().filter(line -> line.startsWith("| ")).skip(1).map(line -> line.split("\\|")[1].trim());
+        var passedByAll = table.lines().filter(line -> line.startsWith(ResultTable.ALL_PASS))
+            .flatMap(line -> Stream.of(line.substring(ResultTable.ALL_PASS.length()).split(", |\\.$")));
+        assertThat(Stream.concat(passedByAll, rows)).as(STALE)
+            .containsExactlyInAnyOrderElementsOf(Arrays.stream(Scenario.values()).map(Scenario::title).toList());
         assertThat(table.lines().filter(line -> line.startsWith("| Scenario")).findFirst().orElseThrow())
             .as(STALE).contains(ClientProgram.ALL.stream().map(ClientProgram::name).toList());
         assertThat(table).doesNotContain("FAILED");
@@ -51,6 +53,17 @@ class ClientsTableCheck {
         assertThat(text.lines()).contains("| Scenario | kcat 9.9 | kafkajs |", "| metadata | ok | not run [1] |",
             "| topics | skipped [2] | not run [1] |", "| large | skipped [2] | not run [1] |",
             "1. there is no npm on the PATH", "2. it cannot");
+    }
+
+    @Test
+    @DisplayName("has no row for a scenario that every client passes without a remark, and names it in a sentence")
+    void passedByAll() {
+        var outcomes = new EnumMap<Scenario, Outcome>(Scenario.class);
+        outcomes.put(Scenario.TOPICS, new Outcome(Outcome.Kind.OK, ""));
+        outcomes.put(Scenario.LARGE, new Outcome(Outcome.Kind.OK, "slowly"));
+        var text = new ResultTable(List.of(new ClientReport(KCAT, "kcat", outcomes)), outcomes.keySet()).markdown();
+        assertThat(text.strip().lines()).containsExactly(ResultTable.ALL_PASS + "topics.", "", "| Scenario | kcat |", "|---|---|",
+            "| large | ok [1] |", "", "1. slowly");
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 final class ResultTable {
     static final String PAGE = "mini-broker/CLIENTS.md";
     static final String BEGIN = "<!-- clients: written by `./lab author clients --write` -->";
+    static final String ALL_PASS = "Every client passes these scenarios: ";
     static final String END = "<!-- clients: end -->";
 
     private final List<ClientReport> reports;
@@ -35,9 +36,14 @@ final class ResultTable {
     /** Without the two comments. */
     String markdown() {
         var lines = new ArrayList<String>();
+        var passedByAll = scenarios.stream().filter(this::isPassedByAll).toList();
+        if (!passedByAll.isEmpty()) {
+            var titles = passedByAll.stream().map(Scenario::title).collect(Collectors.joining(", "));
+            lines.addAll(List.of("", ALL_PASS + titles + ".", ""));
+        }
         lines.add(row("Scenario", reports.stream().map(ClientReport::heading).toList()));
         lines.add(row("---", reports.stream().map(report -> "---").toList()).replace(" ", ""));
-        for (var scenario : scenarios) {
+        for (var scenario : scenarios.stream().filter(each -> !passedByAll.contains(each)).toList()) {
             lines.add(row(scenario.title(), reports.stream().map(report -> cell(report.outcomes().get(scenario))).toList()));
         }
         if (!remarks.isEmpty()) {
@@ -45,6 +51,10 @@ final class ResultTable {
             remarks.forEach((remark, number) -> lines.add(number + ". " + remark));
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    private boolean isPassedByAll(Scenario scenario) {
+        return reports.stream().allMatch(report -> report.outcomes().get(scenario).equals(new Outcome(Outcome.Kind.OK, "")));
     }
 
     private String cell(Outcome outcome) {
