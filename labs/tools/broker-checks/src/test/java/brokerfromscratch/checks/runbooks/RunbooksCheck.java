@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Follows the runbooks that can erase data on Apache Kafka, and compares what the users have before and after. Each
  * difference that a test expects is one that the page announces. {@code LONG-TESTS.md} has the command. Only
  * {@link #sameSteps} needs no Kafka, so it runs with the regular tests.
+ *
+ * <p>The others start eight clusters of up to six nodes, one after another, and print each command with its output. After a
+ * failure, the nodes' files and logs are kept.
  */
 @Timeout(1800)
 @DisplayName("The runbooks for Apache Kafka")

@@ -21,7 +21,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
-/** Runs the events of mini-broker/deploy/kind/README.md. labs/tools/LONG-TESTS.md explains the properties. */
+/**
+ * Runs the events of mini-broker/deploy/kind/README.md. labs/tools/LONG-TESTS.md has the command, to which you can add:
+ *
+ * <ul>
+ *   <li>{@code -Ddrains} for two drains, which cordon two machines, but evict only the check's own pods;
+ *   <li>{@code "-Dpower.off=docker pause MACHINE" "-Dpower.on=docker unpause MACHINE"} for a silent machine: one without power,
+ *       or a frozen one, as here. The commands run without a shell, and {@code MACHINE} becomes its name;
+ *   <li>{@code "-Dvalues=coordination=zookeeper"} for three ZooKeeper servers, with their rollout and the loss of their leader;
+ *   <li>{@code "-Dold.chart=FOLDER" "-Dold.image=NAME"} for an upgrade from another release first;
+ *   <li>{@code -Dimage=NAME} for another image than {@code mini-broker:latest};
+ *   <li>more values, such as {@code "-Dvalues=outside.type=NodePort"}.
+ * </ul>
+ */
 @Tag("kubernetes")
 @DisplayName("On a real Kubernetes, the chart")
 class FiveEventsCheck {

@@ -16,7 +16,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs the events of book/streams-in-production.adoc. labs/tools/LONG-TESTS.md explains the properties. */
+/**
+ * Runs the events of book/streams-in-production.adoc. labs/tools/LONG-TESTS.md has the command, to which you can add:
+ *
+ * <ul>
+ *   <li>{@code -Dnaive} for the naive Deployment;
+ *   <li>{@code "-Dstreams.events=scale-up,crash,volume,broker,rollout,scale-down"} for other events, or another order.
+ *       {@code NAME=VALUE} in the list sets an environment variable;
+ *   <li>{@code "-Dstreams.image=NAME"} for another image, and {@code "-Dstreams.containers=1000"} for less state;
+ *   <li>{@code "-Dstreams.options=-XX:TieredStopAtLevel=1"} for only Java's C1 compiler, as for the times in the manual.
+ * </ul>
+ */
 @Tag("kubernetes")
 @DisplayName("On a real Kubernetes, the Kafka Streams application")
 class StreamsEventsCheck {

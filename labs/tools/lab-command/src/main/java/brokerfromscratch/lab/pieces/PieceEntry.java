@@ -12,7 +12,23 @@ import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** A piece as a file such as {@code pieces/31.yaml} describes it. labs/MAKING-A-LAB.md explains the fields. */
+/**
+ * A piece as a file such as {@code pieces/31.yaml} describes it, with these fields:
+ *
+ * <ul>
+ *   <li>{@code name} and {@code file}: the name for {@code piece::NAME[]} in the chapter, and the Java file.
+ *   <li>{@code from}: a text that exactly one line contains. The piece is the statement or declaration that begins there, with
+ *       the comment above it. Without {@code from}, it is the whole file.
+ *   <li>{@code to} extends the piece through the next statement or declaration whose first line contains this text.
+ *   <li>{@code lines}, instead: exactly this many lines, for example only a method's signature.
+ *   <li>{@code replaces}: the lines that stood there before. This is the only place for code that does not survive to the end.
+ *       If the piece begins with these same lines, they count as unchanged.
+ *   <li>{@code imports}: classes that this file needs for a while, but not at the end. All other imports are computed.
+ *   <li>{@code runs}: true if the program must compile here, because the reader runs it. The last piece of a step always must.
+ *   <li>{@code task}: true if the reader writes this method. {@code test} is then the class of its quick tests, which the stub
+ *       names, and {@code alternative} the body of a different correct answer.
+ * </ul>
+ */
 record PieceEntry(int lab, int step, int number, boolean endsStep, Map<String, Object> fields) {
     private static final List<String> FIELDS =
         List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs", "task", "alternative", "test");

@@ -20,7 +20,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes the README's Markdown, in the learner's voice. It never quotes a failure, whose message may have any text. */
+/**
+ * Writes the README's Markdown, in the learner's voice. It never quotes a failure, whose message may have any text.
+ *
+ * <p>For the small broker, it says how many tasks the learner wrote and, if it's more than a quarter, how much of the code the
+ * course provides. It also names the labs in which the learner got finished code and wrote no task. The course's name links to
+ * the clone's remote {@code origin}, unless that is a folder.
+ */
 final class Readme {
     static final String LICENCE = "licenses/broker-from-scratch.txt";
     private static final String COURSE = "*Broker from Scratch*";
