@@ -175,7 +175,7 @@
   </build>
 
   <profiles>
-    <!-- In the book's repository, the tests include its exercise. A copy of this project has none, and can drop two profiles. -->
+    <!-- In the book's repository, the tests include its exercise. A copy of this project has none, and can drop this profile. -->
     <profile>
       <id>exercise</id>
       <activation>
@@ -183,9 +183,6 @@
           <exists>${basedir}/../failure-tests/src/shipping/YourTest.java</exists>
         </file>
       </activation>
-      <properties>
-        <excludedGroups>needs-the-bugs</excludedGroups>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -200,6 +197,7 @@
                 <configuration>
                   <sources>
                     <source>../failure-tests/src</source>
+                    <source>../failure-tests/given</source>
                     <source>../failure-tests/answers</source>
                   </sources>
                 </configuration>
@@ -208,13 +206,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- The book's own build also proves that the exercise has its bugs. -->
-    <profile>
-      <id>long</id>
-      <properties>
-        <excludedGroups/>
-      </properties>
     </profile>
     <!-- -Ptestcontainers: each test class gets Apache Kafka in a container, in place of the broker in its own JVM -->
     <profile>

@@ -105,7 +105,8 @@ public final class Stamp {
         if (Character.isDigit(lab.getName().charAt(0))) {
             return Stream.concat(children(lab).filter(File::isFile), filesOf(lab, "src/test"));
         }
-        return lab.getName().equals("failure-tests") ? filesOf(lab, "answers") : Stream.of(lab);
+        return lab.getName().endsWith("failure-tests") ? children(lab).filter(part -> !part.getName().equals("src"))
+            : Stream.of(lab);
     }
 
     private static Stream<File> sourcesIn(File file) {

@@ -21,7 +21,7 @@ record CleanCopy(Repository from, Repository to) {
         "CHANGELOG.md", "CONTRIBUTING.md", "LICENSE", "README.md", "lab", "lab.cmd", "pom.xml",
         "book", "labs", "mini-broker", "slides", "solutions");
     /** The learner's code, and what builds, editors and grading leave inside these parts. */
-    private static final Pattern PRIVATE = Pattern.compile("labs/\\d[^/]*/(src/main|bin|out)"
+    private static final Pattern PRIVATE = Pattern.compile("labs/\\d[^/]*/(src/main|bin|out)|labs/[^/]*failure-tests/src"
         + "|.*/(target|node_modules|lab-grades|hand-in-[^/]*\\.zip|[^/]*\\.iml|\\.(?!dockerignore$)[^/]*)");
 
     /** Copies all sources except the learner's. Returns those that it leaves out because a clone does not track them. */
@@ -34,7 +34,7 @@ record CleanCopy(Repository from, Repository to) {
 
     /** Generates the starters, because the maker's answers may be in Git, too. */
     void addStarters() throws IOException {
-        for (var lab : Course.of(to).labs()) {
+        for (var lab : Course.of(to).labsAndExercises()) {
             if (lab.exists()) {
                 Folders.fill(lab.sourceRoot(), lab.starters().texts());
             }

@@ -99,7 +99,8 @@ public final class CheckEngine implements AutoCloseable {
             classPath = isProgram ? classPath.withoutBroker() : classPath;
             var given = Stream.of(job.sources(), isProgram ? null : job.finished(), job.checks(), job.signatures(),
                 job.work().resolve(WorkLock.FILE));
-            sandbox = sandbox.writing(job.work()).reading(given.filter(Objects::nonNull).toList());
+            sandbox = sandbox.writing(job.work()).reading(given.filter(Objects::nonNull).toList())
+                .reading(isProgram ? List.of() : job.judge().files()).reading(job.judge().libraries());
         }
         while (!progress.isOver() && !listener.isCancelled()) {
             var running = take(job, listener);

@@ -52,7 +52,8 @@ final class CheckSession {
             stop(new Problem(Kind.CANNOT_BEGIN, List.of(e.toString().replaceFirst("^.*UncheckedIOException: ", ""),
                 "Does it exist, and can you read and write it? Is the disk full?")));
         }
-        send.accept(new RunnerMessage.Over(true, RunnerHeap.hasRoom() && !LiveThreads.hasBusyVirtualThread()));
+        var isClean = !LiveThreads.hasBusyVirtualThread() && !LiveThreads.hasMonitorOnTrial();
+        send.accept(new RunnerMessage.Over(true, RunnerHeap.hasRoom() && isClean));
     }
 
     private void stop(Problem problem) {
@@ -75,7 +76,7 @@ final class CheckSession {
         } else {
             System.setProperty("seed", request.seed().toString());
         }
-        try (var loaders = new RunLoaders(classes, checkClasses, classPath)) {
+        try (var loaders = new RunLoaders(classes, checkClasses, classPath.with(request.judge().libraries()))) {
             Signatures.read(request.signatures()).requireFrom(classes.folders(Set.of()), loaders.without(Set.of()));
             runChecks(request, loaders, ChildLoader.classesIn(checkClasses));
         }
@@ -107,6 +108,18 @@ final class CheckSession {
         var errors = compilation.compile(sources, classPath.forOwnBroker(), classes.program());
         classes.separate(List.of());
         return problem(Kind.DOES_NOT_COMPILE, errors, request);
+    }
+
+    /** @param texts are compiled instead of the files with these names */
+    Optional<Problem> compileExercise(List<Path> files, Map<Path, String> texts, RunnerRequest request, LearnerClasses classes) {
+        lessons = List.of();
+        var outcome = compilation.compile(files, texts, classPath.with(request.judge().libraries()).all(), classes.folder(),
+            (task, elements) -> {
+                declared = Declarations.of(task, elements);
+                return Optional.empty();
+            });
+        classes.separate(List.of());
+        return problem(Kind.DOES_NOT_COMPILE, outcome.errors(), request);
     }
 
     Optional<Problem> compileSources(RunnerRequest request, LearnerClasses classes) {
@@ -151,7 +164,7 @@ final class CheckSession {
         }
         compiledChecks = null;
         var libraries = new ArrayList<>(classes.folders(Set.of()));
-        libraries.addAll(classPath.all());
+        libraries.addAll(classPath.with(request.judge().libraries()).all());
         var errors = compilation.compile(sources, libraries, checkClasses);
         compiledChecks = errors.isEmpty() ? state.get() : null;
         return problem(Kind.CHECKS_DO_NOT_COMPILE, errors, request);

@@ -11,12 +11,17 @@ import java.util.stream.Stream;
  * How the checks of a lab reach the learner's code: they call its classes, or they start it as a program. The engine leaves
  * each decision that depends on this to the judge. It is a plain value, because it crosses between processes.
  */
-public sealed interface Judge extends Serializable permits InsideRun, OutsideRun {
+public sealed interface Judge extends Serializable permits ExerciseRun, InsideRun, OutsideRun {
     /** Returns the time limit of one check. */
     long limitMs(long usualMs);
 
     /** Returns the files to watch beside the sources and the checks. */
     List<Path> files();
+
+    /** Returns the jars that only this lab has. */
+    default List<Path> libraries() {
+        return List.of();
+    }
 
     /** Compiles the learner's code. */
     Optional<Problem> compile(CheckSession session, RunnerRequest request, LearnerClasses classes);

@@ -83,6 +83,11 @@ public record LabClassPath(List<Path> thirdParty, List<Path> ours) {
             || entry.toString().contains(File.separator + GROUP + File.separator);
     }
 
+    /** Adds jars that are loaded anew for each run, as ours are, so that one process can serve all labs. */
+    LabClassPath with(List<Path> libraries) {
+        return new LabClassPath(thirdParty, Stream.concat(ours.stream(), libraries.stream()).toList());
+    }
+
     List<Path> all() {
         var all = new ArrayList<>(ours);
         all.addAll(thirdParty);

@@ -25,6 +25,11 @@ record LiveThreads(Set<Thread> threads) {
         return ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).getMountedVirtualThreadCount() > 0;
     }
 
+    /** Returns true if a monitor of the failure tests has refused to stop. The testkit gives its thread this name. */
+    static boolean hasMonitorOnTrial() {
+        return now().threads.stream().anyMatch(thread -> thread.getName().equals("monitor on trial"));
+    }
+
     /** Returns a thread of the learner's code that was started since then and is still running. */
     Optional<Thread> leftBehind(LearnerStackTrace learner, ClassLoader loader) {
         var time = new CheckTime();

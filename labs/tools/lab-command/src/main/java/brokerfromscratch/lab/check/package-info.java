@@ -12,8 +12,8 @@
  *                                                child loader, one for each run {learner, checks, testkit, broker, layers}
  * </pre>
  *
- * The {@code Judge} of a job decides how its checks reach the learner's code: {@code InsideRun} for a layer, and
- * {@code OutsideRun} for a whole program.
+ * The {@code Judge} of a job decides how its checks reach the learner's code: {@code InsideRun} for a layer,
+ * {@code OutsideRun} for a whole program, and {@code ExerciseRun} for the failure tests.
  *
  * <p>Only the learner's classes are graded: they are compiled for each run, come first in the child loader, and are compared with
  * {@code signatures.txt}. Finished files take the place of those that are still open ({@code LearnerClasses}).

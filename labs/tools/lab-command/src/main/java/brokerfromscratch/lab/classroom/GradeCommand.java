@@ -257,7 +257,8 @@ public final class GradeCommand implements Callable<Integer> {
     }
 
     private static List<Integer> stretchSteps(Course course, String folderOfLab) {
-        return course.labs().stream().filter(each -> each.folder().equals(folderOfLab) && each.exists()).findFirst()
+        return course.labsAndExercises().stream()
+            .filter(each -> each.folder().equals(folderOfLab) && each.exists()).findFirst()
             .map(LabScorer::stretchSteps).orElse(List.of());
     }
 

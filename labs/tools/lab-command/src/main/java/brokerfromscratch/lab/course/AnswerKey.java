@@ -77,6 +77,34 @@ public sealed interface AnswerKey {
         }
     }
 
+    /** Compares the tests, because two fixes of a few lines are often the same. */
+    record OfExercise(ExerciseLab lab) implements AnswerKey {
+        @Override
+        public Map<String, String> finished() {
+            return lab.finished();
+        }
+
+        @Override
+        public Stream<String> free(Set<Integer> given) {
+            return lab.starters().texts().values().stream();
+        }
+
+        @Override
+        public boolean isTheirs(int step, Map<String, String> written, boolean wasGiven) {
+            return true;
+        }
+
+        @Override
+        public boolean hasFinishedCode(int step, Map<String, String> written) {
+            return written.values().stream().anyMatch(text -> bare(text).contains(bare(lab.bodyOfOurTest(step))));
+        }
+
+        @Override
+        public boolean mayBeFromHints(int step, Map<String, String> written, Predicate<String> isFree) {
+            return isFree.test(lab.bodyOfOurTest(step));
+        }
+    }
+
     /** Compares line by line, because somebody who types our broker may leave out comments, or put a method elsewhere. */
     record OfOwnBroker(OwnBrokerLab lab) implements AnswerKey {
         /** Shorter lines are the same in everybody's code. */

@@ -94,7 +94,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     }
 
     static String sourceOf(CourseLab lab) {
-        var file = lab.repository().root().resolve("book/chapters/" + lab.folder() + ".adoc");
+        var file = lab.chapter();
         return Files.exists(file) ? StandIns.removedFrom(GIVEN_CODE.matcher(MarkedLayer.text(file)).replaceAll("$1")) : "";
     }
 

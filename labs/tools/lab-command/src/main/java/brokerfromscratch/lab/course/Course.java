@@ -32,6 +32,7 @@ public final class Course {
     private final List<Part> parts = new ArrayList<>();
     private final List<LayerLab> layerLabs = new ArrayList<>();
     private final List<OwnBrokerLab> ownBrokerLabs = new ArrayList<>();
+    private final List<ExerciseLab> exercises;
 
     /** @param title as in "One partition on disk" */
     public record Part(String title, List<CourseLab> labs) {}
@@ -44,11 +45,13 @@ public final class Course {
         }
     }
 
-    private record Table(List<Route> routes, List<PartRow> parts) {}
+    private record Table(List<Route> routes, List<PartRow> parts, List<CourseLab.Row> exercises) {}
 
     private Course(Repository repository, Table table) {
         routes = table.routes();
         ownBroker = new OwnBrokerProject(repository);
+        exercises = Stream.ofNullable(table.exercises()).flatMap(List::stream).map(row -> new ExerciseLab(repository, row))
+            .toList();
         for (var part : table.parts()) {
             var layers = part.labs().stream().map(row -> new LayerLab(repository, row)).toList();
             var own = part.ownBroker().stream().map(row -> new OwnBrokerLab(repository, row, ownBroker)).toList();
@@ -149,6 +152,15 @@ public final class Course {
         return parts.stream().flatMap(part -> part.labs.stream()).toList();
     }
 
+    /** Returns the workshops' exercises. They belong to no part and no route, so no lab leads to them. */
+    public List<ExerciseLab> exercises() {
+        return exercises;
+    }
+
+    public List<CourseLab> labsAndExercises() {
+        return Stream.concat(labs().stream(), exercises.stream()).toList();
+    }
+
     public List<LayerLab> layerLabs() {
         return List.copyOf(layerLabs);
     }
@@ -181,7 +193,8 @@ public final class Course {
     public Optional<CourseLab> find(String typed) {
         var word = typed.toLowerCase(Locale.ROOT);
         var wanted = word.matches("\\d") ? "0" + word : word;
-        return labs().stream().filter(lab -> List.of(lab.lab(), lab.name(), lab.folder()).contains(wanted)).findFirst();
+        return labsAndExercises().stream().filter(lab -> List.of(lab.lab(), lab.name(), lab.folder()).contains(wanted))
+            .findFirst();
     }
 
     /** Returns the named lab. Without a name, it is the lab of the current directory, or else the one that was started last. */
@@ -233,9 +246,9 @@ public final class Course {
         return labs.stream().map(CourseLab::lab).toList();
     }
 
-    /** Only the lab of a layer has folders of its own. */
+    /** The labs of the small broker have no folders of their own. */
     private Optional<CourseLab> labOfFolder(Path folder) {
-        return layerLabs.stream().map(CourseLab.class::cast)
+        return Stream.<CourseLab>concat(layerLabs.stream(), exercises.stream())
             .filter(lab -> folder.startsWith(lab.home()) || folder.startsWith(lab.solution())).findFirst();
     }
 

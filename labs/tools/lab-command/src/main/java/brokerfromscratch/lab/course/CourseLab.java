@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A lab of the course. It may be only planned. Commands use these methods, and do not know which kind of lab they have. */
-public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
+public abstract sealed class CourseLab permits ExerciseLab, LayerLab, OwnBrokerLab {
     /** The program that shows the failures of a chapter without a lab. */
     public static final String OF_CHAPTER = "ItBreaks";
     /** The folder in {@link #home} for sources that were completed for the moment. */
@@ -95,7 +95,16 @@ public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
     public abstract Path learnersForMoment(Terminal terminal) throws IOException;
 
     /** Draws the conclusions from a moment that has run with the learner's code. Returns the exit code. */
-    public abstract int afterMoment(LabReport report, LearnerContext context);
+    public int afterMoment(LabReport report, LearnerContext context) {
+        if (context.progress().lab(lab()).isCoreGreen(report.lab())) {
+            new Milestones(context.progress()).momentChecked(report.lab(), report.isMomentGreen());
+        }
+        context.terminal().say("");
+        if (!report.isMomentGreen()) {
+            context.terminal().say("To see which steps are green: %s", LearnerContext.type("check", lab()));
+        }
+        return report.isMomentGreen() ? 0 : 1;
+    }
 
     /** Returns this lab for a command that works on a layer of our broker, or fails with the reason. */
     public abstract LayerLab layerFor(String command);
@@ -204,6 +213,17 @@ public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
     /** The learner's files of an earlier edition. */
     public Path aside(int edition) {
         return aside().resolve("edition-" + edition);
+    }
+
+    /** The text with the lab's steps. It need not exist. */
+    Path chapter() {
+        return repository.root().resolve("book/chapters/" + folder() + ".adoc");
+    }
+
+    /** Returns what the learner opens in an IDE, in words. */
+    String ideProject() {
+        return (this instanceof OwnBrokerLab ? OwnBrokerLab.IDE_FOLDER : "the labs folder")
+            + " as your project, not the one above it";
     }
 
     public boolean exists() {

@@ -50,8 +50,7 @@ public record LabStart(CourseLab lab, LearnerContext context) {
         if (chapter.leadsUpTo(section)) {
             terminal.say("  read    the background for this step first: press c in %s", LearnerContext.type("watch", lab.lab()));
         }
-        terminal.say("  IDE     open %s as your project, not the one above it",
-            lab instanceof OwnBrokerLab ? OwnBrokerLab.IDE_FOLDER : "the labs folder");
+        terminal.say("  IDE     open %s", lab.ideProject());
         terminal.say("  open    %s", place.apply(step));
         terminal.say("  then    %s   checks your code whenever you save", LearnerContext.type("watch", lab.lab()));
         terminal.say("  stuck?  %s", LearnerContext.type("hint", lab.lab(), step.number()));

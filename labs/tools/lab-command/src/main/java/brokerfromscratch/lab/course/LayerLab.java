@@ -6,7 +6,6 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.InsideRun;
-import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
@@ -191,18 +190,6 @@ public final class LayerLab extends CourseLab {
         mine.inWords().forEach(line -> terminal.say("%s", Paragraph.indented("", line)));
         terminal.say("");
         return mine.writeTo(home().resolve(COMPLETED));
-    }
-
-    @Override
-    public int afterMoment(LabReport report, LearnerContext context) {
-        if (context.progress().lab(lab()).isCoreGreen(report.lab())) {
-            new Milestones(context.progress()).momentChecked(report.lab(), report.isMomentGreen());
-        }
-        context.terminal().say("");
-        if (!report.isMomentGreen()) {
-            context.terminal().say("To see which steps are green: %s", LearnerContext.type("check", lab()));
-        }
-        return report.isMomentGreen() ? 0 : 1;
     }
 
     @Override

@@ -173,6 +173,11 @@ public final class CourseOverview {
             context.terminal().say("%s%s", part.title(), isByTasks ? ", " + Pace.TASKS.title() : "");
             part.labs().stream().filter(lab -> lab.exists() || lab.isChapterOnly()).forEach(lab -> show(lab, context));
         }
+        var exercises = context.course().exercises().stream().filter(CourseLab::exists).toList();
+        if (!exercises.isEmpty()) {
+            context.terminal().say("For a team's first service");
+            exercises.forEach(lab -> show(lab, context));
+        }
         context.terminal().say("");
         NextStep.of(context).lines().forEach(context.terminal()::say);
     }

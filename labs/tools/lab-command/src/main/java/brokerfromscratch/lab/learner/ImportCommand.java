@@ -124,6 +124,11 @@ public final class ImportCommand extends LearnerCommand {
             var changed = starters.changed().stream().filter(name -> !starters.isMissing(name)).toList();
             labs.add(new OldLab(here, starters, changed, editions.getOrDefault(lab.lab(), lab.file().edition())));
         }
+        for (var here : context.course().exercises().stream().filter(CourseLab::exists).toList()) {
+            var starters = here.startersIn(old);
+            var changed = starters.changed().stream().filter(name -> !starters.isMissing(name) && !here.isGiven(name)).toList();
+            labs.add(new OldLab(here, starters, changed, editions.getOrDefault(here.lab(), here.file().edition())));
+        }
         return labs;
     }
 

@@ -74,8 +74,8 @@ public final class ResetCommand extends LearnerCommand {
                 ? "all files of lab " + lab.folder() + " are" : typedFile + " is");
             return;
         }
-        var sharing = context.course().labs().stream().filter(each -> typedFile == null && each.home().equals(lab.home()))
-            .map(CourseLab::lab).toList();
+        var sharing = context.course().labsAndExercises().stream()
+            .filter(each -> typedFile == null && each.home().equals(lab.home())).map(CourseLab::lab).toList();
         var green = sharing.stream().filter(each -> context.progress().lab(each).hasResults()).toList();
         if (green.stream().anyMatch(each -> sharing.indexOf(each) < sharing.indexOf(lab.lab()))) {
             throw new LabException("nothing was reset because that would empty the project of %s and clear the green steps.%n%s%n"

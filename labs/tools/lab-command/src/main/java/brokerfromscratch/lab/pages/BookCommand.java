@@ -3,6 +3,7 @@ package brokerfromscratch.lab.pages;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.ExerciseLab;
 import brokerfromscratch.lab.pieces.Piece;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,8 +40,11 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
 
     @Override
     public Integer call() throws Exception {
-        var page = typed == null ? "index.html" : page(typed, Repository.ofThisCommand().root().resolve("book"));
-        var anchor = task == null ? "" : anchorOf(task, page, Course.of(Repository.ofThisCommand()).ownBroker().pieces().tasks());
+        var repository = Repository.ofThisCommand();
+        var course = Course.of(repository);
+        var page = typed == null ? "index.html" : course.find(typed).orElse(null) instanceof ExerciseLab exercise
+            ? exercise.pageInBook() : page(typed, repository.root().resolve("book"));
+        var anchor = task == null ? "" : anchorOf(task, page, course.ownBroker().pieces().tasks());
         if (all) {
             make(Publication.PAPER);
         }

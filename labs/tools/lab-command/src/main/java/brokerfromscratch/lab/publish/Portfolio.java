@@ -13,6 +13,7 @@ import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.ExerciseLab;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
@@ -103,6 +104,10 @@ public final class Portfolio {
     }
 
     private List<LabSnapshot> works(CourseLab namedOrNull) throws IOException {
+        if (namedOrNull instanceof ExerciseLab) {
+            throw new LabException("lab %s is a workshop's exercise, which can't be published. To hand it in, leave out --publish"
+                .formatted(namedOrNull.lab()));
+        }
         var labs = new ArrayList<CourseLab>(context.course().layerLabs());
         labs.add(0, ownBrokerLab(namedOrNull));
         var leading = labsOfApplication();

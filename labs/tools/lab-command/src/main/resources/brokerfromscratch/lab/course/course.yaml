@@ -107,3 +107,8 @@ parts:
   labs:
     - {lab: "30", name: next-generation-groups, packageName: minibroker.reconciliation, learn: "member epochs, assignment by the broker, reconciliation"}
     - {lab: "39", name: queues, packageName: minibroker.share, learn: "share groups: locks, acknowledgements and delivery counts for single records"}
+
+# Each is an ExerciseLab, in labs/NAME.
+exercises:
+  - {lab: "42", name: failure-tests, packageName: shipping, learn: find three bugs of a consumer with tests that make the broker fail}
+  - {lab: "43", name: spring-failure-tests, packageName: shipping, learn: the same with three listeners in Spring Boot}

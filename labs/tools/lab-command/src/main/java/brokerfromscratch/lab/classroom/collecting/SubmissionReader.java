@@ -40,7 +40,7 @@ final class SubmissionReader {
     /** @param only the lab to grade; null for all in which something is written */
     SubmissionReader(Course course, CourseLab only) {
         this.only = only;
-        course.labs().stream().filter(lab -> lab.exists() && lab.hasSolution())
+        course.labsAndExercises().stream().filter(lab -> lab.exists() && lab.hasSolution())
             .forEach(lab -> starters.put(lab, lab.starters().texts()));
     }
 
@@ -51,7 +51,7 @@ final class SubmissionReader {
     /** Returns the path in a clone for a source that was sent without its folders. Checks and their programs have none. */
     Optional<String> placeOf(String file, String text) {
         var folder = file.equals(RECORD) ? JavaFile.PACKAGE : PackageLine.folderIn(text);
-        if (!file.matches("[^.:][^:]*\\.(java|yaml)") || text.contains("import org.junit.")) {
+        if (!file.matches("[^.:][^:]*\\.(java|yaml)") || text.contains("import org.junit.") && !isNameOfStarter(file)) {
             return Optional.empty();
         }
         return starters.keySet().stream().filter(lab -> lab.takes(file, folder, starters.get(lab).keySet()))

@@ -38,7 +38,7 @@ final class Unpacker {
     private static final String NO_SOURCES = "it contains no sources of a lab";
     private static final String NO_ZIP = "it is an archive, but not a zip file. It must be unpacked, or sent again as a zip file";
     private static final String OF_CLONE = "(?<clone>|.*?/)(?<path>hand-in\\.json|\\.lab/progress\\.json"
-        + "|(labs/|solutions/)?(%s)/(lab\\.yaml|src/main/java/.+\\.(java|yaml)))";
+        + "|(labs/|solutions/)?(%s)/(lab\\.yaml|src/(main/java|shipping)/.+\\.(java|yaml)))";
 
     private final SubmissionReader reader;
     private final Pattern ofClone;
