@@ -43,6 +43,7 @@ class StampTest {
         .github/workflows/build.yml                                     | true  | false
         book/chapters/02-segments.adoc                                  | true  | false
         labs/failure-tests/answers/shipping/OurAnswers.java             | true  | false
+        labs/failure-tests/judge/src/shipped/shipping/YourTest.java     | true  | false
         labs/failure-tests/src/shipping/YourTest.java                   | true  | true
         labs/02-segments/src/main/java/Segment.java                     | true  | true
         solutions/02-segments/src/main/java/.DS_Store                   | true  | true
