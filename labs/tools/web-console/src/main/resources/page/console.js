@@ -49,9 +49,11 @@ function listen() {
   }
   stream = new EventSource('changes?' + new URLSearchParams({topic, records: tab() === 'records'}));
   const on = (name, handle) => stream.addEventListener(name, event => handle(JSON.parse(event.data)));
+  let topicId;
   on('view', latest => {
     view = latest;
-    topic === wantedTopic() ? render() : listen();
+    topicId ??= view.topicId;                              // it changes if the topic is deleted, or the cluster is another
+    topic === wantedTopic() && topicId === view.topicId ? render() : listen();
   });
   on('records', arrived => showRecords(
     [...new Map([...lines, ...arrived].map(line => [`${line.partition} ${line.offset}`, line])).values()]));
@@ -105,9 +107,9 @@ function select(list, value) {
   }
 }
 
-/** Old records arrive partition by partition, so they are sorted by time. New ones stay in the order of their arrival. */
+/** Records arrive partition by partition, so they are sorted by time. Those that were there before the page count as older. */
 function showRecords(all) {
-  lines = all.sort((a, b) => a.old && b.old ? a.timeMs - b.timeMs : b.old - a.old).slice(-SHOWN_RECORDS);
+  lines = all.sort((a, b) => b.old - a.old || a.timeMs - b.timeMs || a.offset - b.offset).slice(-SHOWN_RECORDS);
   show($('records'), views.records(lines));
 }
 

@@ -11,6 +11,9 @@ final class Changes {
     private Changes() {}
 
     static List<String> between(Cluster before, Cluster after) {
+        if (before.id() != null && !before.id().equals(after.id())) {
+            return List.of("Another cluster answers at this address, with the id " + after.id() + ".");
+        }
         var sentences = new ArrayList<String>();
         for (var node : after.nodes()) {
             if (before.nodes().stream().anyMatch(old -> old.id() == node.id() && old.answers() != node.answers())) {
@@ -18,7 +21,8 @@ final class Changes {
             }
         }
         var affected = new LinkedHashMap<String, List<TopicPartition>>();
-        after.topics().keySet().stream().filter(topic -> !Topic.isInternal(topic)).forEach(topic -> {
+        var same = after.topics().keySet().stream().filter(topic -> before.topicId(topic).equals(after.topicId(topic)));
+        same.filter(topic -> !Topic.isInternal(topic)).forEach(topic -> {
             for (var partition : after.partitions(topic)) {
                 var name = new TopicPartition(topic, partition.index());
                 before.partition(name).map(old -> between(old, partition)).orElse(List.of())

@@ -19,9 +19,11 @@ record Clients(Supplier<String> bootstrapServers, Login login) {
             "metadata.max.age.ms", 2_000, "client.id", ID)));
     }
 
-    KafkaProducer<String, String> producer(String acks, int deliveryTimeoutMs) {
-        return new KafkaProducer<>(settings(Map.of("acks", acks, "request.timeout.ms", 1_000, "max.block.ms", 10_000,
-            "delivery.timeout.ms", deliveryTimeoutMs)), new StringSerializer(), new StringSerializer());
+    /** Returns a producer that writes only to this topic, and never creates it. */
+    KafkaProducer<String, String> producer(Cluster.TopicId topic, String acks, int deliveryTimeoutMs) {
+        return OneTopicMetadata.producer(topic, settings(Map.of("acks", acks, "request.timeout.ms", 1_000, "max.block.ms", 10_000,
+            "delivery.timeout.ms", deliveryTimeoutMs, "key.serializer", StringSerializer.class,
+            "value.serializer", StringSerializer.class)));
     }
 
     /** Returns a consumer that reads little at a time, because records can be large. */

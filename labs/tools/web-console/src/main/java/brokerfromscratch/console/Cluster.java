@@ -1,17 +1,25 @@
 package brokerfromscratch.console;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * The brokers and the partitions at one moment. An offset is the last one that a broker has reported, or null.
  *
- * @param isKnown false if no broker has recent metadata, so that the topics are from an earlier moment
+ * @param id       null until a broker has named it
+ * @param topicIds by name; zero if the brokers have no such ids, like the small one
+ * @param isKnown  false if no broker has recent metadata, so that the topics are from an earlier moment
  */
-record Cluster(List<Node> nodes, SortedMap<String, List<Partition>> topics, boolean isKnown) {
+record Cluster(String id, List<Node> nodes, SortedMap<String, List<Partition>> topics, Map<String, Uuid> topicIds,
+        boolean isKnown) {
     static final int NOBODY = -1;
+
+    /** Tells a topic from an earlier or later one with its name, also in another cluster at the same address. */
+    record TopicId(String clusterId, String name, Uuid id) {}
 
     record Node(int id, String address, boolean answers, long leads) {}
 
@@ -31,6 +39,14 @@ record Cluster(List<Node> nodes, SortedMap<String, List<Partition>> topics, bool
     /** Returns the partitions in the order of their numbers; none if there is no such topic. */
     List<Partition> partitions(String topic) {
         return topics.getOrDefault(topic, List.of());
+    }
+
+    Optional<TopicId> topicId(String topic) {
+        return Optional.ofNullable(topicIds.get(topic)).map(topicId -> new TopicId(id, topic, topicId));
+    }
+
+    boolean has(TopicId topic) {
+        return topicId(topic.name()).filter(topic::equals).isPresent();
     }
 
     Optional<Partition> partition(TopicPartition name) {

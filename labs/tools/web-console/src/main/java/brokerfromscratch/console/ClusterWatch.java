@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,11 +14,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.MetadataResponse.PartitionMetadata;
 import org.apache.kafka.common.utils.Utils;
 
-/** Asks the brokers who leads, who is in sync, and where each log ends. One thread calls {@link #look}; any may read. */
+/**
+ * Asks the brokers who leads, who is in sync, and where each log ends. One thread calls {@link #look}; any may read.
+ *
+ * <p>A broker with another cluster id counts as silent. If none of ours answers, and such a broker has a bootstrap address, we
+ * forget our cluster and follow that one.
+ */
 final class ClusterWatch implements AutoCloseable {
     private static final long CONNECT_TIMEOUT_MS = 10_000;
 
@@ -27,9 +36,12 @@ final class ClusterWatch implements AutoCloseable {
     private final SortedMap<Integer, String> addresses = new TreeMap<>();       // also of brokers that have left the metadata
     private final Map<TopicPartition, Long> highWatermarks = new HashMap<>();
     private final Map<TopicPartition, Map<Integer, Long>> logEndOffsets = new HashMap<>();
-    private final NewestMetadata newest = new NewestMetadata();
+    private final Set<String> ofOtherClusters = new HashSet<>();                 // addresses
+    private NewestMetadata newest = new NewestMetadata();
+    private String clusterId;
+    private Map<String, Uuid> topicIds = Map.of();
     private List<PartitionMetadata> partitions = List.of();
-    private volatile Cluster latest = new Cluster(List.of(), new TreeMap<>(), false);
+    private volatile Cluster latest = new Cluster(null, List.of(), new TreeMap<>(), Map.of(), false);
 
     ClusterWatch(String bootstrapServers, Login login, Events events) {
         this.bootstrap = Stream.of(bootstrapServers.split(",", -1)).map(String::strip).toList();
@@ -75,9 +87,9 @@ final class ClusterWatch implements AutoCloseable {
         var isKnown = readMetadata();
         readOffsets();
         var before = latest;
-        latest = new Cluster(addresses.keySet().stream().map(this::node).toList(), partitions.stream().collect(
+        latest = new Cluster(clusterId, addresses.keySet().stream().map(this::node).toList(), partitions.stream().collect(
             Collectors.groupingBy(PartitionMetadata::topic, TreeMap::new, Collectors.mapping(this::view, Collectors.toList()))),
-            isKnown);
+            topicIds, isKnown);
         for (var change : Changes.between(before, latest)) {
             if (Changes.isAboutLeader(change)) {
                 events.mark(0, change);
@@ -89,18 +101,44 @@ final class ClusterWatch implements AutoCloseable {
 
     /** Returns false if no broker has recent metadata. */
     private boolean readMetadata() {
-        var answers = connections.values().stream().flatMap(connection -> connection.metadata().stream()
-            .map(metadata -> new NewestMetadata.Answer(metadata, connection.answersSinceMs()))).toList();
-        var chosen = newest.choose(answers, latest.hasMajority(), Events.nowMs());
-        chosen.ifPresent(metadata -> {
-            metadata.brokers().forEach(node -> addresses.put(node.id(), Utils.formatAddress(node.host(), node.port())));
-            partitions = metadata.topicMetadata().stream().flatMap(topic -> topic.partitionMetadata().stream())
-                .sorted(Comparator.comparingInt(PartitionMetadata::partition)).toList();
-        });
-        var existing = new HashSet<>(names(partition -> true));
-        highWatermarks.keySet().retainAll(existing);
-        logEndOffsets.keySet().retainAll(existing);
+        var answers = new HashMap<String, NewestMetadata.Answer>();
+        connections.forEach((address, connection) -> connection.metadata()
+            .ifPresent(metadata -> answers.put(address, new NewestMetadata.Answer(metadata, connection.answersSinceMs()))));
+        if (clusterId == null || answers.values().stream().noneMatch(answer -> clusterId.equals(answer.metadata().clusterId()))) {
+            bootstrap.stream().filter(answers::containsKey).map(address -> answers.get(address).metadata().clusterId())
+                .filter(Objects::nonNull).findFirst().ifPresent(this::follow);
+        }
+        ofOtherClusters.clear();
+        answers.keySet().stream().filter(address -> isOther(answers.get(address).metadata())).forEach(ofOtherClusters::add);
+        answers.keySet().removeAll(ofOtherClusters);
+        var chosen = newest.choose(List.copyOf(answers.values()), latest.hasMajority(), Events.nowMs());
+        chosen.ifPresent(this::accept);
         return chosen.isPresent();
+    }
+
+    private boolean isOther(MetadataResponse metadata) {
+        return metadata.clusterId() != null && !metadata.clusterId().equals(clusterId);
+    }
+
+    private void follow(String newClusterId) {
+        clusterId = newClusterId;
+        newest = new NewestMetadata();
+        topicIds = Map.of();
+        addresses.clear();
+        connections.keySet().stream().filter(address -> !bootstrap.contains(address)).toList()
+            .forEach(address -> connections.remove(address).close());
+    }
+
+    private void accept(MetadataResponse metadata) {
+        metadata.brokers().forEach(node -> addresses.put(node.id(), Utils.formatAddress(node.host(), node.port())));
+        partitions = metadata.topicMetadata().stream().flatMap(topic -> topic.partitionMetadata().stream())
+            .sorted(Comparator.comparingInt(PartitionMetadata::partition)).toList();
+        var before = topicIds;
+        topicIds = metadata.topicMetadata().stream().filter(topic -> !topic.partitionMetadata().isEmpty())
+            .collect(Collectors.toMap(MetadataResponse.TopicMetadata::topic, MetadataResponse.TopicMetadata::topicId));
+        var same = new HashSet<>(names(partition -> topicIds.get(partition.topic()).equals(before.get(partition.topic()))));
+        highWatermarks.keySet().retainAll(same);
+        logEndOffsets.keySet().retainAll(same);
     }
 
     /**
@@ -108,21 +146,25 @@ final class ClusterWatch implements AutoCloseable {
      * happens: an in-sync replica behind the high watermark, or a follower ahead of its leader.
      */
     private void readOffsets() {
-        addresses.forEach((id, address) -> highWatermarks.putAll(connection(address).highWatermarks(ledBy(id))));
+        addresses.keySet().stream().filter(id -> !ofOtherClusters.contains(addresses.get(id)))
+            .forEach(id -> highWatermarks.putAll(connection(addresses.get(id)).highWatermarks(ledBy(id))));
         addresses.keySet().forEach(id -> readLogEnds(id, names(each -> leader(each) != id && each.replicaIds.contains(id))));
         addresses.keySet().forEach(id -> readLogEnds(id, ledBy(id)));
     }
 
     private void readLogEnds(int broker, List<TopicPartition> names) {
-        var connection = connection(addresses.get(broker));
-        if (connection.answers()) {
-            connection.logEndOffsets(names)
+        if (answers(broker)) {
+            connection(addresses.get(broker)).logEndOffsets(names)
                 .forEach((name, end) -> logEndOffsets.computeIfAbsent(name, first -> new HashMap<>()).put(broker, end));
         }
     }
 
+    private boolean answers(int broker) {
+        return connection(addresses.get(broker)).answers() && !ofOtherClusters.contains(addresses.get(broker));
+    }
+
     private Cluster.Node node(int id) {
-        return new Cluster.Node(id, addresses.get(id), connection(addresses.get(id)).answers(),
+        return new Cluster.Node(id, addresses.get(id), answers(id),
             ledBy(id).stream().filter(name -> !Topic.isInternal(name.topic())).count());
     }
 

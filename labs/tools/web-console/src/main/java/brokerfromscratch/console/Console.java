@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -21,6 +22,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
@@ -34,7 +36,16 @@ final class Console implements AutoCloseable {
     record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
         Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
         Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events, Map<String, Long> lost,
-        List<String> whoseCode, List<QueueWatch.Queue> queues, boolean isKnown) {}
+        List<String> whoseCode, List<QueueWatch.Queue> queues, boolean isKnown, String topicId) {}
+
+    /** The parts whose clients and memories belong to one cluster. */
+    private record OfCluster(String id, ControllerWatch controller, GroupWatch groups, QueueWatch queues, Monitors monitors)
+            implements AutoCloseable {
+        @Override
+        public void close() {
+            Stream.of(monitors, queues, groups, controller).forEach(part -> Utils.closeQuietly(part, "part of the console"));
+        }
+    }
 
     private interface Watch {
         void look() throws InterruptedException;
@@ -50,12 +61,9 @@ final class Console implements AutoCloseable {
 
     // set by connect, before the web server starts
     private ClusterWatch cluster;
-    private ControllerWatch controller;
-    private GroupWatch groups;
-    private QueueWatch queues;
+    private volatile OfCluster current;
     private Clients clients;
     private Topics topics;
-    private Monitors monitors;
     private GraphWatch past;                                          // null unless the cluster is our own, or an incident's
 
     /** Starts three brokers with two topics: one for a steady producer, and a quiet one for the user's lines. */
@@ -77,7 +85,7 @@ final class Console implements AutoCloseable {
         connect(three.bootstrapServers(), Login.NONE);
         topics.create(new NewTopic("readings", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))),
             new NewTopic("greetings", 3, (short) 3));
-        setTraffic("readings", "all");
+        setTraffic(awaitTopic("readings"), "all");
         var admin = clients.admin(Recorder.INTERVAL_MS);
         own(() -> admin.close(Duration.ZERO));
         var recorder = new Recorder(admin, processes.keySet().stream()
@@ -87,6 +95,16 @@ final class Console implements AutoCloseable {
             recorder.look();
             return recorder.past();
         });
+    }
+
+    private Cluster.TopicId awaitTopic(String name) throws InterruptedException {
+        for (var untilMs = Events.nowMs() + 30_000; Events.nowMs() < untilMs; Thread.sleep(50)) {
+            var topic = cluster.latest().topicId(name);
+            if (topic.isPresent()) {
+                return topic.get();
+            }
+        }
+        throw new Refusal("The brokers don't show the new topic '" + name + "'.");
     }
 
     void watchPast(GraphWatch.Source source) {
@@ -104,15 +122,27 @@ final class Console implements AutoCloseable {
         cluster.connect();
         clients = new Clients(cluster::bootstrapServers, login);
         topics = new Topics(clients);
-        controller = own(new ControllerWatch(clients, events));
-        groups = own(new GroupWatch(clients, cluster::latest, events));
-        queues = own(new QueueWatch(clients, login, cluster::latest));
-        monitors = own(new Monitors(clients, events));
-        repeat(cluster::look, 200);
-        repeat(controller::look, 300);
-        repeat(groups::look, 500);
-        repeat(queues::look, 500);
+        followCluster();
+        own(() -> current.close());
+        repeat(() -> {
+            cluster.look();
+            followCluster();
+            endTrafficWithoutTopic();
+        }, 200);
+        repeat(() -> current.controller.look(), 300);
+        repeat(() -> current.groups.look(), 500);
+        repeat(() -> current.queues.look(), 500);
         repeat(() -> losses.look(cluster.latest(), Events.nowMs()), 500);
+    }
+
+    private void followCluster() {
+        var old = current;
+        var id = cluster.latest().id();
+        if (old == null || !Objects.equals(old.id, id)) {
+            current = new OfCluster(id, new ControllerWatch(clients, events), new GroupWatch(clients, cluster::latest, events),
+                new QueueWatch(clients, clients.login(), cluster::latest), new Monitors(clients, events));
+            Utils.closeQuietly(old, "the clients of the old cluster");
+        }
     }
 
     String bootstrapServers() {
@@ -121,10 +151,10 @@ final class Console implements AutoCloseable {
 
     View view(String topic) {
         var now = cluster.latest();
-        return new View(now.nodes(), mapped(processes, BrokerProcess::status), controller.latest(),
-            mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), groups.latest(),
-            monitors.status(), past == null ? null : past().alerts(), events.latest(), losses.latest(), whoseCode,
-            queues.latest(), now.isKnown());
+        return new View(now.nodes(), mapped(processes, BrokerProcess::status), current.controller.latest(),
+            mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), current.groups.latest(),
+            current.monitors.status(), past == null ? null : past().alerts(), events.latest(), losses.latest(), whoseCode,
+            current.queues.latest(), now.isKnown(), now.topicId(topic).map(String::valueOf).orElse(""));
     }
 
     /** Lets the page say which classes in the brokers are the learner's. */
@@ -150,25 +180,21 @@ final class Console implements AutoCloseable {
             case "create" -> topics.create(
                 new NewTopic(form.text("name").strip(), form.number("partitions"), form.number("replicas")));
             case "delete" -> delete(form.text("topic"));
-            case "elect" -> elect(existingTopic(form));
+            case "elect" -> elect(existingTopic(form).name());
             case "traffic" -> setTraffic(existingTopic(form), form.text("acks"));
             case "broker" -> press(form.number("id"), form.text("button"));
-            case "add-consumer" -> monitors.add(existingTopic(form), false);
-            case "add-new-consumer" -> monitors.add(existingTopic(form), true);
-            case "kill-consumer" -> monitors.kill(form.text("name"));
-            case "stop-consumer" -> monitors.stop(form.text("name"));
+            case "add-consumer" -> current.monitors.add(existingTopic(form).name(), false);
+            case "add-new-consumer" -> current.monitors.add(existingTopic(form).name(), true);
+            case "kill-consumer" -> current.monitors.kill(form.text("name"));
+            case "stop-consumer" -> current.monitors.stop(form.text("name"));
             default -> throw new Refusal("There is no action '" + action + "'.");
         }
         return Map.of();
     }
 
-    /** A producer would create a topic that does not exist. */
-    private String existingTopic(Form form) {
+    private Cluster.TopicId existingTopic(Form form) {
         var topic = form.text("topic");
-        if (cluster.latest().partitions(topic).isEmpty()) {
-            throw new Refusal("There is no topic '" + topic + "'.");
-        }
-        return topic;
+        return cluster.latest().topicId(topic).orElseThrow(() -> new Refusal("There is no topic '" + topic + "'."));
     }
 
     private void press(int id, String button) throws IOException, InterruptedException {
@@ -183,7 +209,7 @@ final class Console implements AutoCloseable {
 
     private void delete(String topic) throws ExecutionException, InterruptedException {
         if (trafficStatus().filter(status -> status.topic().equals(topic)).isPresent()) {
-            setTraffic(topic, "off");
+            setTraffic(null, "off");
         }
         topics.delete(topic);
     }
@@ -192,11 +218,19 @@ final class Console implements AutoCloseable {
         return Optional.ofNullable(traffic).map(Traffic::status);
     }
 
-    private synchronized void setTraffic(String topic, String acks) {
+    private synchronized void endTrafficWithoutTopic() {
+        if (traffic != null && traffic.hasLostItsTopic()) {
+            events.add("The producer's topic " + traffic.status().topic() + " is gone.");
+            setTraffic(null, "off");
+        }
+    }
+
+    /** @param topic may be null if {@code acks} is "off" */
+    private synchronized void setTraffic(Cluster.TopicId topic, String acks) {
         var old = traffic;
         traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events, losses);
         Utils.closeQuietly(old, "producer");
-        events.add(traffic == null ? "The producer is off." : "A producer writes to " + topic + " with acks=" + acks + ".");
+        events.add(traffic == null ? "The producer is off." : "A producer writes to " + topic.name() + " with acks=" + acks + ".");
     }
 
     private void repeat(Watch watch, long pauseMs) {

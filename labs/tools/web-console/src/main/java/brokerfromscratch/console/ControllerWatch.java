@@ -48,7 +48,7 @@ final class ControllerWatch implements AutoCloseable {
         }
     }
 
-    /** A node that returns from a pause names its old controller for a moment. A new cluster at that address goes on doing so. */
+    /** A node that returns from a pause names its old controller for a moment. A new small broker has the old id, and goes on. */
     private boolean isOlder(Controller found) {
         if (found == null || found.epoch() == null || latest == null || latest.epoch() == null) {
             return false;

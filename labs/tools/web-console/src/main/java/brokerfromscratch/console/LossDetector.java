@@ -3,8 +3,11 @@ package brokerfromscratch.console;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -17,7 +20,8 @@ import org.apache.kafka.common.TopicPartition;
  * </pre>
  *
  * <p>While no broker has recent metadata, an offset that is given again comes from a leader that was replaced. With
- * {@code acks=1}, it's the new reading that will be lost then.
+ * {@code acks=1}, it's the new reading that will be lost then. But if such offsets go on after the metadata is back, they came
+ * from the new leader, which the producer has found before we did.
  */
 final class LossDetector {
     private static final int REMEMBERED = 10_000;                    // of one partition
@@ -35,6 +39,9 @@ final class LossDetector {
     private final Map<TopicPartition, Deque<Acknowledged>> byReplacedLeader = new HashMap<>();
     private final Map<TopicPartition, ShortLog> shortLogs = new HashMap<>();
     private final Map<String, Long> lost = new HashMap<>();
+    private final Set<Cluster.TopicId> topics = new HashSet<>();     // to which all of the above belongs
+    private long unknownMs;                                          // when we last saw a cluster without recent metadata
+    private boolean isSettled;                                       // since long enough for a replaced leader to find out
 
     LossDetector(Events events) {
         this.events = events;
@@ -45,8 +52,10 @@ final class LossDetector {
         return Map.copyOf(lost);
     }
 
-    /** Must be called in the order in which the producer gets its responses. */
+    /** Must be called in the order in which the producer gets its responses, and only if the cluster has its topic. */
     synchronized void acknowledged(TopicPartition partition, long offset, String acks, Cluster cluster) {
+        forgetDeletedTopics(cluster);
+        cluster.topicId(partition.topic()).ifPresent(topics::add);
         var readings = acknowledged.computeIfAbsent(partition, first -> new ArrayDeque<>());
         revise(cluster);
         var doomed = byReplacedLeader.get(partition);
@@ -54,6 +63,9 @@ final class LossDetector {
             : !cluster.isKnown() && !readings.isEmpty() && offset <= readings.getLast().offset;
         if (isFromReplacedLeader) {
             byReplacedLeader.computeIfAbsent(partition, first -> new ArrayDeque<>()).addLast(new Acknowledged(offset, acks));
+            if (isSettled && cluster.isKnown()) {
+                byReplacedLeader.remove(partition).forEach(reading -> add(partition, reading));
+            }
             return;
         }
         Optional.ofNullable(byReplacedLeader.remove(partition)).ifPresent(gone -> report(partition, gone));
@@ -77,12 +89,24 @@ final class LossDetector {
         }
     }
 
-    /** Finds a loss while the producer is off, and forgets the topics that were deleted. */
+    /** A new topic with the same name begins at offset 0 again, and that is no loss. */
+    private void forgetDeletedTopics(Cluster cluster) {
+        for (var deleted : topics.stream().filter(topic -> !cluster.has(topic)).toList()) {
+            topics.remove(deleted);
+            lost.remove(deleted.name());
+            Stream.of(acknowledged, byReplacedLeader, shortLogs)
+                .forEach(each -> each.keySet().removeIf(partition -> partition.topic().equals(deleted.name())));
+        }
+    }
+
+    /** Finds a loss while the producer is off. */
     synchronized void look(Cluster cluster, long nowMs) {
-        acknowledged.keySet().removeIf(partition -> cluster.partition(partition).isEmpty());
-        byReplacedLeader.keySet().retainAll(acknowledged.keySet());
+        forgetDeletedTopics(cluster);
         revise(cluster);
-        lost.keySet().retainAll(cluster.topics().keySet());
+        if (!cluster.isKnown()) {
+            unknownMs = nowMs;
+        }
+        isSettled = nowMs - unknownMs >= CERTAIN_AFTER_MS;
         acknowledged.forEach((partition, readings) -> {
             var log = logOfLeader(cluster, partition, nowMs)
                 .filter(found -> !readings.isEmpty() && found.end <= readings.getLast().offset).orElse(null);

@@ -23,7 +23,7 @@ import org.apache.kafka.common.errors.ElectionNotNeededException;
 
 /**
  * What the page does to topics. The broker validates names and settings, so its errors reach the user. Each call has a new
- * client: an older one might wait for a broker that has failed since, and an older producer would create a deleted topic again.
+ * client: an older one might wait for a broker that has failed since.
  */
 record Topics(Clients clients) {
     private static final int TIMEOUT_MS = 20_000;
@@ -65,10 +65,10 @@ record Topics(Clients clients) {
     }
 
     /** Returns when all in-sync replicas have the line. An empty key is sent as null. */
-    Stored write(String topic, String key, String line) throws ExecutionException, InterruptedException {
-        var producer = clients.producer("all", TIMEOUT_MS);
+    Stored write(Cluster.TopicId topic, String key, String line) throws ExecutionException, InterruptedException {
+        var producer = clients.producer(topic, "all", TIMEOUT_MS);
         try {
-            var stored = producer.send(new ProducerRecord<>(topic, key.isEmpty() ? null : key, line))
+            var stored = producer.send(new ProducerRecord<>(topic.name(), key.isEmpty() ? null : key, line))
                 .get(TIMEOUT_MS + 2_000, TimeUnit.MILLISECONDS);
             return new Stored(stored.partition(), stored.offset());
         } catch (TimeoutException e) {                               // a producer that gets no producer id waits without a limit

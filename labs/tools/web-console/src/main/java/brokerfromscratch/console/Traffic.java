@@ -20,12 +20,13 @@ import org.apache.kafka.common.TopicPartition;
 final class Traffic implements AutoCloseable {
     private static final long INTERVAL_MS = 80;
     private static final long NOTICEABLE_MS = 700;
+    private static final long GONE_AFTER_MS = 2_000;                 // a broker that has just started may not know it yet
     private static final int MOST_PENDING = 1_000;                   // of one partition, so that a long outage fills no buffer
 
     /** @param waitingMs for the partitions with a noticeable wait, the age of the oldest pending reading */
     record Status(String topic, String acks, long acknowledged, Map<Integer, Long> waitingMs) {}
 
-    private final String topic;
+    private final Cluster.TopicId topic;
     private final String acks;
     private final KafkaProducer<String, String> producer;
     private final Supplier<Cluster> cluster;
@@ -33,6 +34,7 @@ final class Traffic implements AutoCloseable {
     private final LossDetector losses;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private long turns;
+    private long topicSeenMs = Events.nowMs();
 
     // guarded by this
     private final Map<Integer, Deque<Long>> pendingSinceMs = new HashMap<>();
@@ -40,14 +42,22 @@ final class Traffic implements AutoCloseable {
     private long longestWaitMs;                                      // since the last event about a wait
     private Class<?> lastFailure;
 
-    Traffic(String topic, String acks, Clients clients, Supplier<Cluster> cluster, Events events, LossDetector losses) {
+    Traffic(Cluster.TopicId topic, String acks, Clients clients, Supplier<Cluster> cluster, Events events, LossDetector losses) {
         this.topic = topic;
         this.acks = acks;
-        this.producer = clients.producer(acks, Integer.MAX_VALUE);
+        this.producer = clients.producer(topic, acks, Integer.MAX_VALUE);
         this.cluster = cluster;
         this.events = events;
         this.losses = losses;
-        thread.scheduleWithFixedDelay(() -> send(cluster.get().partitions(topic).size()), 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::send, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Returns true if the topic is gone for good. One thread must call this regularly. */
+    boolean hasLostItsTopic() {
+        if (cluster.get().has(topic)) {
+            topicSeenMs = Events.nowMs();
+        }
+        return Events.nowMs() - topicSeenMs >= GONE_AFTER_MS;
     }
 
     synchronized Status status() {
@@ -57,10 +67,12 @@ final class Traffic implements AutoCloseable {
                 waitingMs.put(partition, Events.nowMs() - times.getFirst());
             }
         });
-        return new Status(topic, acks, acknowledged, waitingMs);
+        return new Status(topic.name(), acks, acknowledged, waitingMs);
     }
 
-    private void send(int partitions) {
+    private void send() {
+        var now = cluster.get();
+        var partitions = now.has(topic) ? now.partitions(topic.name()).size() : 0;
         var partition = (int) (turns++ % Math.max(1, partitions));
         var sentMs = Events.nowMs();
         if (partitions == 0 || !begin(partition, sentMs)) {
@@ -68,15 +80,22 @@ final class Traffic implements AutoCloseable {
         }
         var reading = "reading %d: %.1f °C".formatted(turns, -18 + Math.sin(turns / 50.0));
         try {
-            producer.send(new ProducerRecord<>(topic, partition, "container-" + partition, reading),
+            producer.send(new ProducerRecord<>(topic.name(), partition, "container-" + partition, reading),
                 (stored, failure) -> {
                     if (failure == null && stored.hasOffset() && !thread.isShutdown()) {       // or the next producer is ahead
-                        losses.acknowledged(new TopicPartition(topic, partition), stored.offset(), acks, cluster.get());
+                        remember(partition, stored.offset());
                     }
                     end(partition, sentMs, failure);
                 });
         } catch (KafkaException e) {
             end(partition, sentMs, e);
+        }
+    }
+
+    private void remember(int partition, long offset) {
+        var now = cluster.get();
+        if (now.has(topic)) {
+            losses.acknowledged(new TopicPartition(topic.name(), partition), offset, acks, now);
         }
     }
 

@@ -9,6 +9,8 @@
  *                                    BrokerProcess                                         breaks it
  * </pre>
  *
+ * <p>The server is Javalin, and uses only Kafka's public protocol and the brokers' metrics.
+ *
  * <p>Each watch has its own thread and its own client, so a request that waits for a paused broker does not delay the others.
  * A watch publishes immutable values, and each open page gets the latest of them.
  */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +30,8 @@ class ChangesTest {
 
     private static Cluster cluster(int partitions, int leader, Set<Integer> inSync) {
         var replicas = Stream.of(1, 2, 3).map(id -> new Cluster.Replica(id, inSync.contains(id), 0L)).toList();
-        return new Cluster(List.of(), new TreeMap<>(Map.of("readings",
+        return new Cluster("ours", List.of(), new TreeMap<>(Map.of("readings",
             IntStream.range(0, partitions).mapToObj(index -> new Cluster.Partition(index, leader, 0, 0L, replicas)).toList())),
-            true);
+            Map.of("readings", Uuid.ONE_UUID), true);
     }
 }

@@ -202,6 +202,29 @@ class PageTest {
         }
     }
 
+    @Test
+    @DisplayName("an open Records tab shows the newest records of a burst, and drops them when their topic is replaced")
+    void burst() throws Exception {
+        var address = Map.<String, Object>of("bootstrap.servers", console.bootstrapServers());
+        var topic = List.of(new NewTopic("burst", 3, (short) 3));
+        try (var admin = Admin.create(address);
+            var producer = new KafkaProducer<>(address, new StringSerializer(), new StringSerializer())) {
+            admin.createTopics(topic).all().get();
+            producer.send(new ProducerRecord<>("burst", "first")).get();
+            open("records", "burst");
+            browser.awaitText("#records [data-title=Value]", "first");
+
+            var startMs = System.currentTimeMillis() - 1_000;
+            IntStream.range(0, 450).forEach(i -> producer.send(new ProducerRecord<>("burst", i % 3, startMs + i, null, "" + i)));
+            Browser.eventually(() -> assertThat(browser.texts("#records [data-title=Value]"))
+                .isEqualTo(IntStream.range(0, 100).mapToObj(i -> "" + (449 - i)).toList()));
+
+            admin.deleteTopics(List.of("burst")).all().get();
+            admin.createTopics(topic).all().get();
+            browser.awaitText("#records", "Waiting for records");
+        }
+    }
+
     private static void press(int broker, String button) {
         browser.click("#broker-" + broker + " [data-button=" + button + "]");
     }
