@@ -35,7 +35,7 @@ function openAddress() {
   board.showSolution(address.startsWith('solution-'));
   board.focusOn('.main');                                  // a link in the board before, such as "Next", is hidden now
   if (address.includes('&')) {
-    board.game.openLink(address);
+    board.game.openLink(address, history.state?.ownGame === address);
   }
 }
 

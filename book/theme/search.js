@@ -121,7 +121,17 @@ const literal = (wanted, ranked) => asHits([...new Set([...ranked.map(hit => hit
   .filter(section => (section.title + ' ' + section.text).toLowerCase().includes(wanted)), wanted);
 
 /**
- * Returns what explains exactly this term or name, then longer names, and then the names inside of a question.
+ * Returns the sections that have this name of a setting on its own, and not as a part of a longer one. The book explains the
+ * clients' settings, which the manuals only mention, so it comes first.
+ * @param {string} wanted in lower case
+ * @param {Hit[]} hits that contain it
+ */
+const withWholeName = (wanted, hits) => !/^\w+(\.\w+)+$/.test(wanted) ? [] : hits
+  .filter(({ section }) => `${section.title} ${section.text}`.toLowerCase().match(/\w+([.-]\w+)*/g)?.some(name => name === wanted))
+  .toSorted((a, b) => Number(isManual(a.section)) - Number(isManual(b.section)));
+
+/**
+ * Returns what explains or has exactly this term or name, then longer names, and then the names inside of a question.
  * @param {string} wanted in lower case
  * @param {Hit[]} ranked
  */
@@ -130,7 +140,8 @@ const lookedUp = (wanted, ranked) => {
   if (!/\w([._]|: )\w|--\w|^lab [a-z]/.test(wanted)) return [...taught(wanted), ...addressed(wanted), ...exact];
   const longer = exact.length ? [] : named(wanted, name => name.includes(wanted));
   const inside = (wanted.match(/[a-z\d]+([._][a-z\d]+)+/g) ?? []).flatMap(name => named(name).slice(0, 1));
-  return [...exact, ...taught(wanted), ...longer, ...inside, ...literal(wanted, ranked)];
+  const containing = literal(wanted, ranked);
+  return [...exact, ...taught(wanted), ...withWholeName(wanted, containing), ...longer, ...inside, ...containing];
 };
 
 /**

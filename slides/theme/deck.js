@@ -57,3 +57,11 @@ document.addEventListener('pointerup', () => {
   const slider = /** @type {HTMLInputElement | null} */ (document.querySelector('input[type=range]:focus'));
   slider?.blur();
 });
+
+// A challenge or a player takes the space bar and the arrows while it has the focus. After a click, they belong to the deck.
+document.addEventListener('click', event => {
+  const focused = /** @type {HTMLElement | null} */ (document.querySelector('.slides :focus:not(.menu *)'));
+  if (event.detail > 0) {                 // a key that presses a button also sends a click, with 0
+    focused?.blur();
+  }
+});

@@ -1,7 +1,7 @@
 // One challenge in the page. It adds the game to what ChallengeHtml.java has written, and shows each answer.
 import {button, changePicture, element, fill, find, findAll, seconds, showOffer, withNames} from './dom.js';
 import {Drawers} from './drawers.js';
-import {Game} from './game.js';
+import {Game, isWon} from './game.js';
 import {Hotspots} from './hotspots.js';
 import {Outcome} from './outcome.js';
 import {saveWin} from './wins.js';
@@ -213,9 +213,6 @@ class Board {
 
   onWin() {
     this.part('.advice').replaceChildren();
-    if (!this.game.answer.mine && !this.game.isBorrowed) {
-      saveWin(this.name);
-    }
     this.revealOutcome();
   }
 
@@ -259,7 +256,7 @@ class Board {
     this.showButtons(answer);
     this.showTrouble(answer.limit);
     this.hotspots.show(answer.things);
-    this.outcome.show(answer.verdict);
+    this.showVerdict(answer);
     this.drawers.show(answer);
     this.writeAddress(answer);
     if (hadFocus && !this.hasFocus()) {                    // the button that had it is gone
@@ -268,6 +265,16 @@ class Board {
   }
 
   // ---- the parts of an answer ----
+
+  /** @param {Answer} answer */
+  showVerdict(answer) {
+    const {verdict, mine} = answer;
+    const isOthersWin = verdict && isWon(answer) && this.game.isBorrowed;
+    this.outcome.show(isOthersWin ? {...verdict, title: 'The moves in this link reach the goal.'} : verdict);
+    if (isWon(answer) && !isOthersWin && !mine) {
+      saveWin(this.name);
+    }
+  }
 
   /** @param {Frame} frame */
   showFrame({picture, widePicture, sentence, ms}) {
@@ -293,13 +300,22 @@ class Board {
    * Puts the game into the address of the page, unless only time has passed.
    * @param {Answer} answer
    */
-  writeAddress({address, isNews, isQuiet}) {
-    const hasChanged = address !== this.shownAddress && (isNews || isQuiet);
+  writeAddress(answer) {
+    const {address, isNews, isQuiet} = answer;
+    const hasChanged = address !== this.shownAddress && (isNews || isQuiet || isWon(answer));
     this.shownAddress = address;
     if (hasChanged && this.hasAddress && !this.root.hidden) {
-      history.replaceState(null, '', `#${address}`);
+      this.putIntoHistory(address);
       this.part('.share').textContent = 'Copy link';
     }
+  }
+
+  /**
+   * The entry's state survives a reload, but isn't part of a link. So it tells the reader's own game from somebody else's.
+   * @param {string} address
+   */
+  putIntoHistory(address) {
+    history.replaceState({ownGame: this.game.isBorrowed ? '' : address}, '', `#${address}`);
   }
 
   // ---- focus and size ----

@@ -33,7 +33,7 @@ class Game {
   clock = 'running';
   isSlow = false;
   isInFilm = false;
-  /** True while all moves are from a link, so that a win isn't the reader's. */
+  /** True from the opening of a link until the reader makes a move before the goal is reached. Such a win isn't theirs. */
   isBorrowed = false;
   /** The timer of the next step, or of a film's next frame. */
   timer = 0;
@@ -65,7 +65,7 @@ class Game {
 
   /** @param {string} word */
   move(word) {
-    this.isBorrowed &&= word === 'step' || word === 'next';
+    this.isBorrowed &&= word === 'step' || word === 'next' || isWon(this.answer);
     this.ask(() => `${this.answer.address},${word}`, answer => this.arrive(answer));
   }
 
@@ -79,9 +79,12 @@ class Game {
     this.ask(() => address, answer => this.stopAt(answer));
   }
 
-  /** @param {string} address */
-  openLink(address) {
-    this.isBorrowed ||= address !== this.answer.address;
+  /**
+   * @param {string} address
+   * @param {boolean} isOwn true if the reader has played this game, and has only reloaded the page or come back to it
+   */
+  openLink(address, isOwn) {
+    this.isBorrowed = !isOwn && (this.isBorrowed || address !== this.answer.address);
     this.open(address);
   }
 
@@ -254,4 +257,4 @@ function readingMs({sentence, isMajor}, pace) {
   return pace.sentenceMs + (isMajor ? sentence.length * pace.letterMs : 0);
 }
 
-export {Game};
+export {Game, isWon};

@@ -47,7 +47,7 @@ class Tabs {
   onClick(board) {
     this.choose(board);
     if (board.hasAddress) {
-      history.replaceState(null, '', `#${board.address()}`);
+      board.putIntoHistory(board.address());
     }
   }
 

@@ -92,7 +92,7 @@ class ChallengePageTest {
         browser.run("location.hash = 'challenge=one-kill&moves=kill-2,send'");
         await(".prompt", "Time stands still");
         press(".skip-ahead");
-        await(".outcome", "You did it");
+        await(".outcome", "The moves in this link reach the goal");
         assertThat(List.of(".board .screen", ".outcome")).allMatch(part -> isInView(SHOWN + part));
 
         press(".outcome a");
@@ -119,12 +119,30 @@ class ChallengePageTest {
     void borrowedWin() {
         open("playground.html", "body");
         browser.run("location.hash = 'challenge=twice&moves=lose-response,send,wait'");
-        await(".outcome", "You did it");
+        await(".outcome", "The moves in this link reach the goal");
 
         browser.run("['one-kill', 'twice'].forEach(name => document.querySelector(`.tabs [data-name=${name}]`).click())");
 
         assertThat(browser.texts(".tabs .is-won[data-name=twice]")).isEmpty();
         assertThat(browser.run("return location.hash")).asString().contains("moves=lose-response,send");
+    }
+
+    @Test
+    @DisplayName("is still the reader's own after a reload, so the win that follows is saved")
+    void reload() {
+        open("playground.html", "body");
+        browser.run("localStorage.removeItem('playground-won-one-kill'); location.hash = 'challenge=one-kill&moves=kill-2'");
+        await(".sentence", "kill");
+        press(".main");
+        await(".sentence", "The producer sends");
+
+        browser.run("window.isOld = true; location.reload()");
+        Browser.eventually(() -> assertThat(browser.run("return window.isOld")).isNull());
+        browser.awaitText(SHOWN + ".prompt", "Time stands still");
+        press(".skip-ahead");
+
+        browser.awaitText(SHOWN + ".outcome", "You did it");
+        assertThat(browser.run("return localStorage.getItem('playground-won-one-kill')")).isEqualTo("yes");
     }
 
     @Test
@@ -173,7 +191,7 @@ class ChallengePageTest {
     void addresses() {
         open("playground.html", "body");
         browser.run("location.hash = 'challenge=twice&moves=lose-response,send,wait'");
-        await(".outcome", "You did it");
+        await(".outcome", "The moves in this link reach the goal");
         press(".undo");
         await(".sentence", "The network will lose the next response");
 

@@ -191,6 +191,17 @@ class ReadingTest {
             }));
     }
 
+    @ParameterizedTest
+    @CsvSource({"auto.offset.reset", "session.timeout.ms", "request.timeout.ms"})
+    @DisplayName("finds a client's setting in the book, before a longer name and before a manual that only mentions it")
+    void searchForSetting(String name) {
+        browser.open(CHAPTER_38.toUri() + "?find=" + name);
+
+        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].map(a => a.href)"))
+            .first().asString().doesNotContain("/manuals/"));
+        assertThat(browser.texts("#found li:first-child mark")).contains(name);
+    }
+
     @Test
     @DisplayName("stays in place while the reader searches")
     void searchDoesNotScroll() {

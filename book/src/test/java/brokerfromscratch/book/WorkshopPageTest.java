@@ -154,6 +154,20 @@ class WorkshopPageTest {
         assertThat(browser.run("return Reveal.getCurrentSlide().id")).isNotEqualTo(CHALLENGE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', SPACE", ".player .next, ARROW_RIGHT", ".player .next, SPACE"})
+    @DisplayName("turns the page with a key after a click on Solution, or in the solution")
+    void keysAfterClick(String part, Keys key) {
+        openSolution();
+        if (!part.isEmpty()) {
+            browser.click("section.present " + part);
+        }
+
+        browser.actions().sendKeys(key).perform();
+
+        assertThat(browser.run("return Reveal.getCurrentSlide().id")).isNotEqualTo(CHALLENGE);
+    }
+
     @Test
     @DisplayName("steps through a challenge's solution with the right arrow, and stays on its slide")
     void arrowInSolution() {
