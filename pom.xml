@@ -812,6 +812,7 @@
         <!-- it has no parent, so all its tests run -->
         <module>labs/take-it-to-work</module>
         <module>labs/take-it-to-work/cassandra</module>
+        <module>labs/spring-failure-tests</module>
         <module>labs/take-it-to-work/spring</module>
         <module>labs/tools/playground-compiler</module>
         <module>labs/tools/archive-proof</module>

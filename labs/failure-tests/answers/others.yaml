@@ -154,7 +154,7 @@
 - seen: never commits
   step: 1
   edits: [{replace: "consumer.commitSync();", with: ""}]
-  message: it does nothing more, and never commits c1=-18
+  message: it does nothing for 3 seconds, and hasn't committed c1=-18
 - seen: returns from run immediately
   step: 1
   edits: [{replace: "while (true) {", with: "while (uncommitted) {"}]

@@ -11,7 +11,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import minibroker.testing.TestCluster;
 import org.junit.jupiter.api.function.Executable;
 
-/** A monitor in a thread of its own, in the group {@code monitors}. Its work always fails for the container {@code broken}. */
+/**
+ * A monitor in a thread of its own, in the group {@code monitors}. Its work always fails for the container {@code broken}.
+ * While {@code lab} judges a test, it uses a class of its own with the same methods.
+ */
 final class RunningMonitor implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
 

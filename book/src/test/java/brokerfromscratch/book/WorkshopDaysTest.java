@@ -68,6 +68,17 @@ class WorkshopDaysTest {
     }
 
     @Test
+    @DisplayName("its Spring edition differs only in the slides of the failure tests, and takes the same time")
+    void springEdition() {
+        var plain = Workshop.read(ROOT, "first-service", new Problems()).orElseThrow();
+        var spring = Workshop.read(ROOT, "first-service-spring", new Problems()).orElseThrow();
+
+        assertThat(spring.slides()).map(Deck.Slide::id).isEqualTo(plain.slides().stream().map(Deck.Slide::id).toList());
+        assertThat(spring.parts()).map(Workshop.Part::minutes)
+            .isEqualTo(plain.parts().stream().map(Workshop.Part::minutes).toList());
+    }
+
+    @Test
     @DisplayName("each homework exercise is in the book under the quoted heading, and starts its own cluster")
     void homework() throws IOException {
         var exercises = EXERCISE.matcher(Files.readString(ROOT.resolve("slides/workshops/operators.adoc"))).results();

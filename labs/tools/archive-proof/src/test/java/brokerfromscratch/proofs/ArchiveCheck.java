@@ -62,6 +62,17 @@ class ArchiveCheck {
     }
 
     @Test
+    @DisplayName("judges the failure tests without Maven, and has no Spring unless its maker asks for it")
+    void failureTests() throws IOException {
+        var tests = "shipping/OurAnswers.java";
+        var exercise = laptop.course().resolve("labs/failure-tests");
+        Files.copy(exercise.resolve("answers/" + tests), exercise.resolve("src/" + tests));
+
+        assertThat(laptop.lab(1, "check 42 1")).contains("not written yet: the fix in Monitor1.java");
+        assertThat(laptop.course().resolve("target/lab")).isDirectoryNotContaining("glob:**/spring-*");
+    }
+
+    @Test
     @DisplayName("passes the doctor's trials of a lab and of JShell, and runs the demo")
     void doctorAndDemo() throws IOException {
         assertThat(laptop.lab(0, "doctor")).contains("ok    labs", "ok    JShell", "ok    offline", "warn  Maven");

@@ -8,11 +8,13 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.main.AuthorTool;
+import brokerfromscratch.lab.course.Course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Builds a clean copy of the course, and packs it. The copy stays built wherever it is unpacked, because its stamps match. */
@@ -29,6 +31,9 @@ public final class ArchiveCommand implements AuthorTool {
         description = "The zip file to write or replace (default: target/broker-from-scratch.zip in the repository).")
     private Path file;
 
+    @Option(names = "--spring", description = "Add Spring's jars, for a class that does the failure tests in Spring (lab 43).")
+    private boolean spring;
+
     @Override
     public Integer call() throws IOException {
         var repository = Repository.ofThisCommand();
@@ -43,6 +48,10 @@ public final class ArchiveCommand implements AuthorTool {
         var work = Folders.empty(repository.root().resolve("target/lab/archive"));
         var copy = new Repository(work.resolve(CourseZip.FOLDER));
         build(new CleanCopy(repository, copy), work, terminal);
+        if (spring) {
+            terminal.say("== Adding Spring");
+            Course.of(copy).exercises().forEach(lab -> lab.libraries().require());
+        }
         terminal.say("== Packing");
         CourseZip.write(copy.root(), zip);
         Folders.deleteIfPossible(work);

@@ -18,7 +18,7 @@ final class CourseZip {
     private static final Pattern PACKED = Pattern.compile(String.join("|",
         "(?!(.*/)?target/).*",
         "(?!labs/\\d)(.*/)?target/((libs/)?[^/]+\\.jar|class-path\\.txt)",
-        "target/lab/([^/]+\\.stamp|(kafka|connect)-[^/]+/.*)",
+        "target/lab/([^/]+\\.stamp|(kafka|connect|spring)-[^/]+/.*)",
         "(book/target/site|slides/target/decks)/.*"));
     private static final Pattern SCRIPT = Pattern.compile("lab|\\.ci/.*|.*\\.sh");
 

@@ -48,6 +48,22 @@ class ArchiveTest {
     }
 
     @Test
+    @DisplayName("has the failure tests as they were shipped, whatever its maker has fixed or added")
+    void exercise() throws IOException {
+        maker.write("labs/failure-tests/lab.yaml", "lab: \"42\"");
+        maker.write("labs/failure-tests/judge/src/shipped/shipping/Monitor1.java", "with its bug\n");
+        maker.write("labs/failure-tests/src/shipping/Monitor1.java", "fixed");
+        maker.write("labs/failure-tests/src/shipping/MyTest.java", "mine");
+
+        copy.addSources();
+        copy.addStarters();
+
+        var sources = copy.to().root().resolve("labs/failure-tests/src/shipping");
+        assertThat(sources.resolve("Monitor1.java")).usingCharset(UTF_8).hasContent("with its bug");
+        assertThat(sources.resolve("MyTest.java")).doesNotExist();
+    }
+
+    @Test
     @DisplayName("has the pieces of the small broker, from which lab makes the program of each step")
     void pieces() throws IOException {
         var name = "solutions/31-38-own-broker/pieces/31.yaml";

@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 public final class SlidesCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",
         description = "The lab, for example 02, or a workshop: scratch, scratch-2 or scratch-3 (the small broker), "
-            + "applications, first-service, operations, production, day-1 or day-2, or for half a day, storage or clusters.")
+            + "applications, first-service, first-service-spring, operations, production, day-1 or day-2, or for half a day, "
+            + "storage or clusters.")
     private String typed;
 
     @Option(names = "--solutions", description = "Add the slides with our solutions, for the lesson after the lab.")

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 /** Judges the learner's fix of one monitor. Its situations run side by side, and the first in the list that fails is told. */
 public final class FixJudge {
     /** A monitor that does nothing for this long has given up. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private FixJudge() {}
 

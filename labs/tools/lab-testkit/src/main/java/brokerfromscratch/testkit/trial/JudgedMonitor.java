@@ -25,9 +25,10 @@ public class JudgedMonitor implements AutoCloseable {
     }
 
     public void runUntil(Callable<Boolean> condition) {
-        Awaitility.await().until(() -> monitor.crash() != null || condition.call());
-        if (monitor.crash() != null) {
-            throw new AssertionError("The monitor has crashed: " + monitor.crash(), monitor.crash());
+        Awaitility.await().until(() -> hasCrashed() || condition.call());
+        if (hasCrashed()) {
+            var crash = monitor.crash();
+            throw new AssertionError(crash == null ? "The listener has stopped" : "The monitor has crashed: " + crash, crash);
         }
     }
 

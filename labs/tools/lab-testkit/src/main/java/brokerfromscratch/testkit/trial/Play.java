@@ -20,8 +20,8 @@ record Play(Trial trial, String heading) {
         }
         if (!holds) {
             var left = trial.ledger().uncommitted();
-            throw failure("the monitor goes on", left.isEmpty() ? "it does nothing more"
-                : "it does nothing more, and never commits " + String.join(", ", left), null);
+            throw failure("the monitor goes on", "it does nothing for " + FixJudge.PATIENCE.toSeconds() + " seconds"
+                + (left.isEmpty() ? "" : ", and hasn't committed " + left.getFirst()), null);
         }
     }
 

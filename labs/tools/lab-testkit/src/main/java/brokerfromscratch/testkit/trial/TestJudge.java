@@ -20,11 +20,12 @@ import org.junit.platform.commons.support.ReflectionSupport;
 public record TestJudge(Enum<?> version, Contestant shipped, List<Contestant> correct) {
     /** The test that the exercise begins with. */
     private static final String GIVEN = "ordinary";
+    private static final int ATTEMPTS = 3;
 
     public void judge() {
         TestRun.Result missed = null;
         for (var test : tests()) {
-            var result = TestRun.of(test, shipped);
+            var result = onBug(test);
             if (result.failure() != null) {
                 requireRight(test, result);
                 return;
@@ -38,6 +39,19 @@ public record TestJudge(Enum<?> version, Contestant shipped, List<Contestant> co
                 .formatted(version, GIVEN));
         }
         throw Verdicts.failure(missed.story(), "your test fails", "it passes", whyMissed(missed), null);
+    }
+
+    /**
+     * A client can hide a bug by rare chance. For example, Spring's template throws if the refusal is there before {@code send}
+     * has returned. So a fault that has had no effect gets further attempts.
+     */
+    private TestRun.Result onBug(Method test) {
+        var result = TestRun.of(test, shipped);
+        for (var attempt = 1; attempt < ATTEMPTS && result.failure() == null && result.hasFault() && !result.showsBug();
+                attempt++) {
+            result = TestRun.of(test, shipped);
+        }
+        return result;
     }
 
     private static String whyMissed(TestRun.Result result) {

@@ -31,6 +31,7 @@ final class Trial implements AutoCloseable {
     private final LinkedCluster cluster = LinkedCluster.inThisJvm(1, 0, BROKER);
     private final TrialTopics topics = new TrialTopics(this);
     private volatile boolean hasSilentEnd;
+    private volatile boolean hasStalled;
 
     /** @param patience longer than any pause of this kind of monitor */
     Trial(Contestant contestant, Duration patience) {
@@ -85,9 +86,9 @@ final class Trial implements AutoCloseable {
         story.tell("monitor", "is still up, but its listener has stopped");
     }
 
-    /** True if a monitor has lost a reading, or has ended although no dead letter was refused. */
+    /** True if a monitor has lost a reading, or has ended or stalled although no dead letter was refused. */
     boolean hasBrokenPromise() {
-        var hasEnded = hasSilentEnd || monitors.stream().anyMatch(MonitorThread::hasCrashed);
+        var hasEnded = hasSilentEnd || hasStalled || monitors.stream().anyMatch(MonitorThread::hasCrashed);
         return !ledger.committedTooEarly().isEmpty() && (traffic.faults() > 0 || !ledger.lost().isEmpty())
             || hasEnded && !ledger.hasRefusedDeadLetter();
     }
@@ -98,6 +99,8 @@ final class Trial implements AutoCloseable {
         while (!isSettled() && traffic.faults() - faultsBefore < FAULTS_IN_A_TURN) {
             stillness.tick();
         }
+        hasStalled |= !ledger.uncommitted().isEmpty() && !traffic.hasDelayedRequest() && stillness.hasLasted(patience)
+            && !monitors.stream().allMatch(MonitorThread::hasEnded);
     }
 
     private boolean isSettled() {

@@ -1,0 +1,24 @@
+package shipping;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(2)
+@DisplayName("Step 2: A bad reading is nowhere to be found")
+class Bug2Check {
+    @Test
+    @DisplayName("your test fails for Listener2's bug, and passes for every correct listener")
+    @Must("test-2")
+    void test() {
+        Monitors.judgeTest(Version.TWO);
+    }
+
+    @Test
+    @DisplayName("your Listener2 loses no bad reading")
+    @Must("fix-2")
+    void fix() throws Throwable {
+        Monitors.judgeFix(Version.TWO, Listener2.class);
+    }
+}

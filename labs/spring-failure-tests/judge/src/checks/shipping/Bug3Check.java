@@ -1,0 +1,24 @@
+package shipping;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(3)
+@DisplayName("Step 3: Good readings are skipped")
+class Bug3Check {
+    @Test
+    @DisplayName("your test fails for Listener3's bug, and passes for every correct listener")
+    @Must("test-3")
+    void test() {
+        Monitors.judgeTest(Version.THREE);
+    }
+
+    @Test
+    @DisplayName("your Listener3 skips no reading")
+    @Must("fix-3")
+    void fix() throws Throwable {
+        Monitors.judgeFix(Version.THREE, Listener3.class);
+    }
+}

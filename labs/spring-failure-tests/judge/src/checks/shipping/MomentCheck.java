@@ -1,0 +1,18 @@
+package shipping;
+
+import brokerfromscratch.testkit.check.Moment;
+import brokerfromscratch.testkit.trial.FixJudge;
+import brokerfromscratch.testkit.trial.Situation;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Moment
+@DisplayName("The moment: three deployments")
+class MomentCheck {
+    @Test
+    @DisplayName("your three listeners take turns, and lose nothing")
+    void deployments() throws Exception {
+        var situation = Situation.deployments(Monitors.YOURS, "Fetch", "TOPIC_AUTHORIZATION_FAILED");
+        FixJudge.play(situation, Monitors.YOURS.getFirst());
+    }
+}
