@@ -40,11 +40,12 @@ final class SharePartition {
     private final SkippedRecords skipped;
     private final List<Lock> unconfirmed = new ArrayList<>();       // these never expire, because they may be taken back
     private final Set<Long> paused = new TreeSet<>();               // offsets
+    private final SuspectPortion portion = new SuspectPortion();
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
     private Span together;                                          // likewise
-    private Span alone;                                             // likewise
+    private Span suspects;                                          // likewise
     private int stateEpoch;
     private boolean isReading;
     private boolean hasReportedDisk;
@@ -142,14 +143,15 @@ final class SharePartition {
     private void changed() {
         var before = state == null ? List.<RecordRange>of() : state.ranges();
         state = records.state();
-        for (var range : before) {
-            if (range.lock() != null && range.deliveries() + 1 >= ShareState.FIRST_LONE_DELIVERY
-                    && state.available(range.first(), range.end()) > 0) {
-                pause(range);
-            }
+        var failedAgain = before.stream().filter(range -> range.lock() != null
+                && range.deliveries() + 1 >= ShareState.FIRST_SUSPECT_DELIVERY && state.available(range.first(), range.end()) > 0)
+                .toList();
+        failedAgain.forEach(this::pause);
+        if (failedAgain.stream().mapToLong(RecordRange::size).sum() > 1) {
+            portion.failed(failedAgain.getFirst().deliveries() >= ShareState.FIRST_SUSPECT_DELIVERY, state);
         }
         together = state.nextTogether(options.limits());
-        alone = state.nextAlone(options.limits(), paused::contains);
+        findSuspects();
         var firstExpiryMs = state.locks().mapToLong(Lock::untilMs).min().orElse(Long.MAX_VALUE);
         if (firstExpiryMs < timerMs) {
             cancelTimer();
@@ -162,6 +164,10 @@ final class SharePartition {
         }
     }
 
+    private void findSuspects() {
+        suspects = state.nextSuspects(options.limits(), paused::contains, portion.size(state));
+    }
+
     /**
      * Holds back records that have failed again, for a random time. A poll joins the responses of all leaders, so otherwise a
      * poison pill would keep arriving together with the same record of another broker.
@@ -171,7 +177,7 @@ final class SharePartition {
         paused.addAll(offsets);
         leader.loop().schedule(leader.random().nextInt(LONGEST_PAUSE_MS), () -> {
             offsets.forEach(paused::remove);
-            alone = state.nextAlone(options.limits(), paused::contains);
+            findSuspects();
             leader.wakeSoon(partition);
         });
     }
@@ -182,7 +188,7 @@ final class SharePartition {
     boolean mayHaveRecords() {
         var offsets = hosted.log().offsets();
         return prepare() && (together.first() < offsets.logStartOffset() || together.hasOffsetBefore(upToOffset(offsets))
-                || alone.hasOffsetBefore(upToOffset(offsets)));
+                || suspects.hasOffsetBefore(upToOffset(offsets)));
     }
 
     private long upToOffset(LogOffsets offsets) {
@@ -190,8 +196,8 @@ final class SharePartition {
     }
 
     /**
-     * Locks records for a member. The caller must {@link #confirm} the result before it sends it. A record that comes alone
-     * waits until no others are available, and for a response that has nothing else.
+     * Locks records for a member. The caller must {@link #confirm} the result before it sends it. Suspects wait until no
+     * other records are available, and for a response that has nothing else.
      */
     Optional<Delivery> acquire(String memberId, Room room) throws IOException {
         if (!prepare()) {
@@ -199,14 +205,14 @@ final class SharePartition {
         }
         var before = state;
         var offsets = hosted.log().offsets();
-        var first = Math.min(together.first(), alone.first());
+        var first = Math.min(together.first(), suspects.first());
         if (first < offsets.logStartOffset()) {
             skipped.deleted(first, offsets.logStartOffset(), state.available(first, offsets.logStartOffset()));
             records.skip(first, offsets.logStartOffset());
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? alone : together;
+        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? suspects : together;
         var delivery = next.hasOffsetBefore(upToOffset) ? acquire(newLock(memberId), next, room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
@@ -228,9 +234,9 @@ final class SharePartition {
         }
     }
 
-    /** Returns the room that a response has left after this delivery: none after a record that comes alone. */
+    /** Returns the room that a response has left after this delivery: none after suspects. */
     Room roomAfter(Delivery taken, Room room) {
-        return ShareState.comesAlone(taken.ranges().getFirst().deliveries(), options.limits()) ? Room.NONE : room.after(taken);
+        return ShareState.isSuspect(taken.ranges().getFirst().deliveries(), options.limits()) ? Room.NONE : room.after(taken);
     }
 
     /** The lock differs from all others, even from one of the same millisecond, so that it can be taken back alone. */
@@ -275,6 +281,8 @@ final class SharePartition {
         } else {
             all.forEach(this::reportSkipped);
             changed();
+            portion.acknowledged(all);
+            findSuspects();
             writer.store(PATIENCE_MS, then);
         }
     }

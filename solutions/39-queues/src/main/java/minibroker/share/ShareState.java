@@ -24,7 +24,7 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     public static final long NO_OFFSET = -1;
     /** No log becomes this long, and a window can be added to it. */
     static final long MAX_OFFSET = Long.MAX_VALUE / 2;
-    static final int FIRST_LONE_DELIVERY = 3;
+    static final int FIRST_SUSPECT_DELIVERY = 3;
 
     /** The offsets from {@code first} to before {@code end}. */
     record Span(long first, long end) {
@@ -89,37 +89,39 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
         return ranges.stream().map(RecordRange::lock).filter(Objects::nonNull);
     }
 
-    /** Returns the offsets from which the next fetch takes its records, unless they {@link #comesAlone come alone}. */
+    /** Returns the offsets from which the next fetch takes its records, unless they are {@link #isSuspect suspects}. */
     Span nextTogether(ShareLimits limits) {
         var first = startOffset;
         var end = startOffset + limits.window();
         for (var range : ranges) {
-            if (range.first() > first && isWaitingAlone(range, limits)) {
+            if (range.first() > first && isWaitingSuspect(range, limits)) {
                 return new Span(first, Math.min(end, range.first()));
-            } else if (range.first() == first && (range.state() != RecordState.AVAILABLE || isWaitingAlone(range, limits))) {
+            } else if (range.first() == first && (range.state() != RecordState.AVAILABLE || isWaitingSuspect(range, limits))) {
                 first = range.end();
             }
         }
         return new Span(first, end);
     }
 
-    /** Returns the first record that comes alone and isn't paused, or an empty span. */
-    Span nextAlone(ShareLimits limits, LongPredicate isPaused) {
-        var end = startOffset + limits.window();
-        var first = ranges.stream().filter(range -> isWaitingAlone(range, limits))
-                .flatMapToLong(range -> LongStream.range(range.first(), range.end())).filter(isPaused.negate()).findFirst();
-        return new Span(first.orElse(MAX_OFFSET), Math.min(end, first.orElse(MAX_OFFSET) + 1));
+    /** Returns up to {@code portion} offsets from the first suspect that isn't paused. A last delivery comes alone. */
+    Span nextSuspects(ShareLimits limits, LongPredicate isPaused, int portion) {
+        var suspects = ranges.stream().filter(range -> isWaitingSuspect(range, limits)).toList();
+        var first = suspects.stream().flatMapToLong(range -> LongStream.range(range.first(), range.end()))
+                .filter(isPaused.negate()).findFirst().orElse(MAX_OFFSET);
+        var end = suspects.stream().filter(range -> range.end() > first && range.deliveries() + 1 >= limits.deliveries())
+                .mapToLong(alone -> Math.max(alone.first(), first + 1)).findFirst().orElse(MAX_OFFSET);
+        return new Span(first, Math.min(end, Math.min(first + portion, startOffset + limits.window())));
     }
 
     /**
      * Returns true from the third delivery on, and for the last one. Such a record may crash each worker (a poison pill), and
      * would use up the deliveries of others. From the second delivery, a short outage would cost too much.
      */
-    static boolean comesAlone(int delivery, ShareLimits limits) {
-        return delivery >= Math.min(FIRST_LONE_DELIVERY, limits.deliveries());
+    static boolean isSuspect(int delivery, ShareLimits limits) {
+        return delivery >= Math.min(FIRST_SUSPECT_DELIVERY, limits.deliveries());
     }
 
-    private static boolean isWaitingAlone(RecordRange range, ShareLimits limits) {
-        return range.state() == RecordState.AVAILABLE && comesAlone(range.deliveries() + 1, limits);
+    private static boolean isWaitingSuspect(RecordRange range, ShareLimits limits) {
+        return range.state() == RecordState.AVAILABLE && isSuspect(range.deliveries() + 1, limits);
     }
 }

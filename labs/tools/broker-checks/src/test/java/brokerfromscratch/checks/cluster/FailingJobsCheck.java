@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.checks.ShareRequests;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.junit.jupiter.api.DisplayName;
@@ -15,7 +16,7 @@ class FailingJobsCheck {
     private SimulatedQueue queue;
 
     @Test
-    @DisplayName("comes alone from its third delivery, after a pause, and new jobs pass it")
+    @DisplayName("pauses before its third delivery, which comes alone at first, and new jobs pass it")
     void thirdDelivery() {
         begin(5);
         queue.write(0, 2);
@@ -31,6 +32,35 @@ class FailingJobsCheck {
         acknowledge(0, 2, 3, AcknowledgeType.ACCEPT);
 
         assertThat(fetch(0, 0)).containsExactly("0x3");
+    }
+
+    @Test
+    @DisplayName("comes in growing portions after an outage, and alone again once a portion has failed")
+    void portions() {
+        begin(5);
+        failTwice(10);
+        IntStream.range(0, 4).forEach(this::acceptAlone);
+
+        assertThat(fetch(0, 0)).containsExactly("4x3", "5x3");
+        acknowledge(0, 4, 5, AcknowledgeType.RELEASE);
+
+        IntStream.range(6, 10).forEach(this::acceptAlone);
+        queue.cluster.simulation.runFor(1_000);
+        assertThat(fetch(0, 0)).containsExactly("4x4");
+    }
+
+    @Test
+    @DisplayName("comes with the other failed jobs if a worker has shown that it judges each job")
+    void judgedSingly() {
+        begin(5);
+        failTwice(10);
+        IntStream.range(0, 4).forEach(this::acceptAlone);
+        assertThat(fetch(0, 0)).containsExactly("4x3", "5x3");
+
+        queue.askOnce(queue.leader(0), queue.requests(0).acknowledge("member", 1,
+                List.of(ShareRequests.batch(4, 4, AcknowledgeType.ACCEPT), ShareRequests.batch(5, 5, AcknowledgeType.RELEASE))));
+
+        assertThat(fetch(0, 0)).containsExactly("6x3", "7x3", "8x3", "9x3");
     }
 
     @Test
@@ -51,6 +81,20 @@ class FailingJobsCheck {
         queue = new SimulatedQueue(new SimulatedCluster(new Simulation(1), new SplittableRandom(1), 1,
                 node -> node.set("group.share.delivery.count.limit", "" + deliveries)), 2);
         queue.join();
+    }
+
+    private void failTwice(int jobs) {
+        queue.write(0, jobs);
+        for (int delivery = 1; delivery <= 2; delivery++) {
+            assertThat(fetch(0, 3_000)).hasSize(jobs);
+            release(0, jobs - 1);
+        }
+        queue.cluster.simulation.runFor(1_000);
+    }
+
+    private void acceptAlone(int offset) {
+        assertThat(fetch(0, 0)).containsExactly(offset + "x3");
+        acknowledge(0, offset, offset, AcknowledgeType.ACCEPT);
     }
 
     private List<String> fetch(int partition, int maxWaitMs) {
