@@ -8,6 +8,7 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.Records;
 import org.xerial.snappy.Snappy;
 
 /**
@@ -24,9 +25,12 @@ final class BareCodecs {
     private final LZ4SafeDecompressor lz4 = LZ4Factory.fastestInstance().safeDecompressor();
     private final ZstdDecompressCtx zstd = new ZstdDecompressCtx();
 
-    /** Changes the position, but not the content, of the batch. */
+    /** Changes the position and the limit, but not the content, of the batch. */
     void decompress(CompressionType codec, ByteBuffer batch) throws IOException, DataFormatException {
         var start = DefaultRecordBatch.RECORD_BATCH_OVERHEAD;
+        if (codec != CompressionType.NONE) {
+            batch.limit(Records.LOG_OVERHEAD + batch.getInt(Records.SIZE_OFFSET));         // without the padding
+        }
         switch (codec) {
             case NONE -> { }
             case GZIP -> {
