@@ -9,9 +9,11 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.zip.GZIPInputStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.ByteBufferInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * with new buffers and an object for each record, that would cost more than the codec itself.
  *
  * <p>The streams of snappy and zstd are expensive to create, so their usual batches are decompressed without one. All others are
- * read by the stream of kafka-clients, as a consumer would read them. Loop thread only.
+ * read by the stream that a consumer uses, and gzip without the buffer that kafka-clients puts around it. Loop thread only.
  */
 public final class Decompressor {
     /** More than the batches of stock producers have, unless their settings were raised. */
@@ -89,7 +91,9 @@ public final class Decompressor {
     }
 
     private int withStream(CompressionType codec, ByteBuffer compressed) throws IOException {
-        try (var stream = Compression.of(codec).build().wrapForInput(compressed, BatchFormat.CURRENT_MAGIC, codecBuffers)) {
+        try (var stream = codec == CompressionType.GZIP
+                ? new GZIPInputStream(new ByteBufferInputStream(compressed), Math.clamp(compressed.remaining(), 1, PIECE_BYTES))
+                : Compression.of(codec).build().wrapForInput(compressed, BatchFormat.CURRENT_MAGIC, codecBuffers)) {
             return read(stream);
         }
     }
