@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -90,6 +91,34 @@ class OrdinaryUseCheck {
         admin.createTopics(names.stream().map(name -> new NewTopic(name, 2, (short) 1)).toList()).all().get();
 
         assertThat(admin.describeTopics(names).allTopicNames().get()).hasSize(1_000);
+        admin.deleteTopics(names).all().get();
+    }
+
+    @Test
+    @DisplayName("eight producers that each send a record of 20 MB at the same time")
+    void largeRequests() throws Exception {
+        var topic = new NewTopic("files", 1, (short) 1).configs(Map.of("max.message.bytes", "21000000"));
+        admin.createTopics(List.of(topic)).all().get();
+        var file = new ProducerRecord<byte[], byte[]>("files", new byte[20_000_000]);
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var sends = Stream.generate(() -> threads.submit(() -> send(1, _ -> file, "max.request.size=21000000"))).limit(8);
+            assertThat(sends.toList()).allSatisfy(Future::get);
+        }
+    }
+
+    @Test
+    @DisplayName("a consumer that subscribes to 1,500 topics that don't exist yet")
+    void automaticCreation() throws Exception {
+        var names = names(1_500).map(name -> "new-" + name).toList();
+        try (var consumer = consumer("group.id=of-new-topics", "metadata.max.age.ms=500")) {
+            consumer.subscribe(names);
+
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(100));
+                return consumer.assignment().size() == names.size();
+            });
+        }
         admin.deleteTopics(names).all().get();
     }
 
