@@ -24,6 +24,7 @@ import minibroker.offset.OffsetCoordinator;
 import minibroker.offset.OffsetSettings;
 import minibroker.offset.OffsetsHandler;
 import minibroker.offset.ProvenCoordinatorHandler;
+import minibroker.produce.AppendGate;
 import minibroker.produce.DeleteRecordsHandler;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
@@ -86,6 +87,7 @@ import org.apache.kafka.common.feature.Features;
 import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /**
@@ -140,7 +142,9 @@ final class ClientRequests {
                 OffsetSettings.TOPIC, "offsets.topic.replication.factor",
                 TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));
         var transactional = new TransactionalProduce(metadata::image, partitions.logs(), states.producers());
-        var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication).unless(isReadOnly),
+        AppendGate writable = (_, _, _, _, then) ->
+                then.accept(isReadOnly.getAsBoolean() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE);
+        var leader = new LeaderAppend(env.clock(), partitions, writable.and(transactional).and(replication),
                 notified(new AcksAll(loop, partitions, replication)));
 
         putRecords(new ProduceHandler(metadata::image, leader, transactional::newPacer));

@@ -34,7 +34,7 @@ public interface Responder {
     /**
      * Runs a step of this request: a timer, a later portion or a callback. If the step throws, the request ends with an error,
      * and its further steps are skipped. Without this, the exception would stop the broker, or fail the request whose turn it is.
-     * A responder that wraps another one must pass this call on, until it reaches the {@link RequestGuard}.
+     * A {@link WrappingResponder} passes this call on, until it reaches the {@link RequestGuard}.
      */
     default void guard(Runnable step) {
         step.run();

@@ -1,11 +1,11 @@
 package minibroker.wire;
 
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /** Gives {@code watcher} a response, or null if the request ends without one, and the action that sends it. */
-public record WatchedResponder(Responder client, BiConsumer<AbstractResponse, Runnable> watcher) implements Responder {
+public record WatchedResponder(Responder client, BiConsumer<AbstractResponse, Runnable> watcher)
+        implements WrappingResponder {
     @Override
     public void reply(AbstractResponse response) {
         watcher.accept(response, () -> client.reply(response));
@@ -33,25 +33,5 @@ public record WatchedResponder(Responder client, BiConsumer<AbstractResponse, Ru
     @Override
     public void close(String why) {
         watcher.accept(null, () -> client.close(why));
-    }
-
-    @Override
-    public void releaseRequest() {
-        client.releaseRequest();
-    }
-
-    @Override
-    public void whenGone(Runnable forget) {
-        client.whenGone(forget);
-    }
-
-    @Override
-    public void guard(Runnable step) {
-        client.guard(step);
-    }
-
-    @Override
-    public void whenFailed(Consumer<Throwable> listener) {
-        client.whenFailed(listener);
     }
 }

@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
  * <p>The proof fails if any leadership has ended, even in another partition. That is rare, and costs the client only a retry.
  * Loop thread only.
  */
-public final class LeadershipProof implements PartitionListener {
+public final class LeadershipProof implements LeaderListener {
 
     /** A round usually takes a millisecond. The connection's other partitions and requests wait, too, so this is short. */
     private static final int LONGEST_WAIT_MS = 1_000;
@@ -54,11 +54,6 @@ public final class LeadershipProof implements PartitionListener {
         if (topics.test(partition.topic()) && !led.add(partition)) {
             ended++;
         }
-    }
-
-    @Override
-    public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
-        gone(partition);
     }
 
     @Override

@@ -37,10 +37,6 @@ public final class AutoTopicCreation {
     private final Set<String> underWay = new LinkedHashSet<>();
     private final Set<String> logged = new LinkedHashSet<>();
 
-    public AutoTopicCreation(ClusterMetadata metadata, TopicCreation creation) {
-        this(metadata, creation, Map.of());
-    }
-
     /** @param replicationSettings for each internal topic, the name of the setting that has its replication factor */
     public AutoTopicCreation(ClusterMetadata metadata, TopicCreation creation, Map<String, String> replicationSettings) {
         this.replicationSettings = replicationSettings;

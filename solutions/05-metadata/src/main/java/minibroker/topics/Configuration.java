@@ -49,12 +49,6 @@ public final class Configuration {
     private final LastResult<Settings> topicDefaults = new LastResult<>();
     private final LastResult<Settings> ofTopic = new LastResult<>();
 
-    /** Creates a configuration in which only the defaults for topics can change while the broker runs. */
-    public Configuration(int nodeId, List<Setting<?>> topicSettings, List<Setting<?>> brokerSettings,
-            List<SettingAlias> aliases, Map<String, String> properties) {
-        this(nodeId, topicSettings, brokerSettings, List.of(), List.of(), aliases, properties);
-    }
-
     /**
      * @param topicSettings   the settings of topics; their broker-wide counterparts are added to the broker's settings
      * @param brokerSettings  all other settings of brokers

@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import minibroker.log.LogDirectory;
 import minibroker.log.Logs;
@@ -37,22 +36,12 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public final class DescribeLogDirsHandler implements ApiHandler {
     private final Logs logs;
-    private final Predicate<String> hasOffline;                 // by the path of a directory
-
-    public DescribeLogDirsHandler(LogDirectory directory) {
-        this(directory, () -> false);
-    }
-
-    /** @param someOffline returns true while any partition is offline because of a disk error */
-    public DescribeLogDirsHandler(LogDirectory directory, BooleanSupplier someOffline) {
-        this.logs = directory;
-        this.hasOffline = location -> someOffline.getAsBoolean();
-    }
+    private final Set<TopicIdPartition> offline;
 
     /** @param offline partitions that are offline because of a disk error; the set may change later */
     public DescribeLogDirsHandler(Logs logs, Set<TopicIdPartition> offline) {
         this.logs = logs;
-        this.hasOffline = location -> offline.stream().map(logs::locationOf).anyMatch(location::equals);
+        this.offline = offline;
     }
 
     @Override
@@ -69,7 +58,8 @@ public final class DescribeLogDirsHandler implements ApiHandler {
     }
 
     private DescribeLogDirsResult describe(LogDirectory directory, DescribeLogDirsRequest request) {
-        var error = hasOffline.test(directory.storage().location()) ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
+        var hasOffline = offline.stream().map(logs::locationOf).anyMatch(directory.storage().location()::equals);
+        var error = hasOffline ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
         var result = new DescribeLogDirsResult().setLogDir(directory.storage().location()).setErrorCode(error.code());
         try {
             return result

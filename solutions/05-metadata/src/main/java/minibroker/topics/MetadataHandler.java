@@ -34,11 +34,6 @@ public final class MetadataHandler implements ApiHandler {
     private final AutoTopicCreation autoCreation;
     private final Set<TopicIdPartition> offline;
 
-    public MetadataHandler(
-            String clusterId, ClusterMetadata metadata, Configuration configuration, AutoTopicCreation autoCreation) {
-        this(clusterId, metadata, configuration, autoCreation, Set.of());
-    }
-
     /** @param offline partitions that are offline on this broker because of a disk error; the set may change later */
     public MetadataHandler(String clusterId, ClusterMetadata metadata, Configuration configuration,
             AutoTopicCreation autoCreation, Set<TopicIdPartition> offline) {

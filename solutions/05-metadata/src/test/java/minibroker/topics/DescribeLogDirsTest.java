@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import minibroker.log.AppendOrigin;
 import minibroker.log.DerivedStateFactory;
@@ -89,7 +90,7 @@ class DescribeLogDirsTest {
             request.setTopics(new DescribeLogDirsRequestData.DescribableLogDirTopicCollection());
             request.topics().mustAdd(topic);
         }
-        var handler = new DescribeLogDirsHandler(directory);
+        var handler = new DescribeLogDirsHandler(directory, Set.of());
         return desk.<DescribeLogDirsResponse>ask(handler, new DescribeLogDirsRequest.Builder(request), version).data();
     }
 }

@@ -57,7 +57,8 @@ final class MetadataDesk {
     }
 
     MetadataDesk(Map<String, String> properties, boolean ignoresCase, PartitionLimit limit) {
-        configuration = new Configuration(SELF, TopicSettings.ALL, TopicDefaults.ALL, List.of(), properties);
+        configuration = new Configuration(SELF, TopicSettings.ALL, TopicDefaults.ALL, List.of(), List.of(), List.of(),
+                properties);
         creation = new TopicCreation(configuration, new SplittableRandom(1), MetadataDesk::inTurn, ignoresCase, limit);
         node = world.addNode("broker");
         node.boot(SimNode::name);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minibroker.metadata.Endpoint;
@@ -264,7 +265,7 @@ class MetadataHandlerTest {
 
     private static MetadataHandler handlerOf(MetadataDesk desk) {
         return new MetadataHandler(MetadataDesk.CLUSTER_ID, desk.metadata, desk.configuration,
-                new AutoTopicCreation(desk.metadata, desk.creation));
+                new AutoTopicCreation(desk.metadata, desk.creation, Map.of()), Set.of());
     }
 
     private static MetadataRequestTopic named(String name) {

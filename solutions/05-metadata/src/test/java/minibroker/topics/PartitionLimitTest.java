@@ -94,7 +94,7 @@ class PartitionLimitTest {
     @Test
     @DisplayName("refuses automatic creation, except of a coordinator's topic")
     void automatic() {
-        var creation = new AutoTopicCreation(desk.metadata, desk.creation);
+        var creation = new AutoTopicCreation(desk.metadata, desk.creation, Map.of());
         create(topic("a", 60));
 
         assertThat(creation.begin("b")).isEqualTo(Errors.POLICY_VIOLATION);

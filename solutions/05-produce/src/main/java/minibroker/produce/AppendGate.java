@@ -1,6 +1,5 @@
 package minibroker.produce;
 
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import minibroker.log.AppendOrigin;
 import minibroker.record.BatchHeader;
@@ -15,26 +14,11 @@ public interface AppendGate {
     /** Admits every batch. */
     AppendGate OPEN = (partition, batch, origin, acks, then) -> then.accept(Errors.NONE);
 
-    /** Rejects transactional batches of clients, because their transactions could never end before lab 21. */
-    AppendGate NO_TRANSACTIONS = (partition, batch, origin, acks, then) ->
-            then.accept(origin == AppendOrigin.CLIENT && batch.isTransactional() ? Errors.INVALID_TXN_STATE : Errors.NONE);
-
     /**
      * Calls {@code then} exactly once. If the origin is COORDINATOR, this must happen in the same turn, because the next decision
      * of the coordinator depends on the records of this one.
      */
     void admit(TopicIdPartition partition, BatchHeader batch, AppendOrigin origin, short acks, Consumer<Errors> then);
-
-    /** Returns a gate that answers like a full disk while the broker is read-only, and otherwise asks this one. */
-    default AppendGate unless(BooleanSupplier isReadOnly) {
-        return (partition, batch, origin, acks, then) -> {
-            if (isReadOnly.getAsBoolean()) {
-                then.accept(Errors.KAFKA_STORAGE_ERROR);
-            } else {
-                admit(partition, batch, origin, acks, then);
-            }
-        };
-    }
 
     /** Returns a gate that admits a batch if both do. The other one is asked only if this one admits it. */
     default AppendGate and(AppendGate other) {

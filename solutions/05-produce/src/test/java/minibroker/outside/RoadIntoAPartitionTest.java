@@ -156,7 +156,7 @@ class RoadIntoAPartitionTest {
     @Test
     @DisplayName("a coordinator's control batch goes where a client's is refused")
     void coordinatorsWriteWhatClientsMayNot() {
-        var road = road(AppendGate.NO_TRANSACTIONS, HighWatermarkRule.ALONE, AckGate.AT_ONCE);
+        var road = road(AppendGate.OPEN, HighWatermarkRule.ALONE, AckGate.AT_ONCE);
         road.append(readings, marker(), AppendOrigin.CLIENT, ACKS_ALL, 1000, outcomes::add);
         road.append(readings, marker(), AppendOrigin.COORDINATOR, ACKS_ALL, 1000, outcomes::add);
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import minibroker.metadata.LeaderListener;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.PartitionListener;
 import minibroker.produce.Partitions;
 import minibroker.runtime.EventLoop;
 import minibroker.wire.ApiContext;
@@ -38,7 +38,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * <p>Simplified: only followers get {@link FetchSessions}, so a consumer always names all of its partitions. Session id 0 in
  * the response tells it to do so. Kafka: {@code KafkaApis.handleFetchRequest}, {@code DelayedFetch}.
  */
-public final class FetchHandler implements ApiHandler, PartitionListener {
+public final class FetchHandler implements ApiHandler, LeaderListener {
     private static final int HEAP_BYTES_PER_PARTITION = 512;        // of a waiting request: as requested, as known, as a key
     private static final int ALWAYS_WAITING_PARTITIONS = 64;
     private static final int LONGEST_PAUSE_MS = 500;
@@ -251,11 +251,6 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
     public void leading(TopicIdPartition partition, int leaderEpoch) {
         gone(partition);
         sessions.expectNewPartition();
-    }
-
-    @Override
-    public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
-        gone(partition);
     }
 
     @Override

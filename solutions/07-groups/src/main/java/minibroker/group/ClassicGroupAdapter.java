@@ -52,16 +52,6 @@ record ClassicGroupAdapter(String groupId, CoordinatedGroup group, GroupCoordina
         return group.commitError(memberId, groupInstanceIdOrNull, epoch);
     }
 
-    @Override
-    public int oldestCommitVersion() {
-        return 0;
-    }
-
-    @Override
-    public Errors fetchError(String memberIdOrNull, int memberEpoch) {
-        return Errors.NONE;
-    }
-
     /** Only the subscriptions of consumers can be read. */
     @Override
     public Errors offsetDeleteError() {

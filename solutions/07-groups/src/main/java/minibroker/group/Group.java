@@ -34,7 +34,9 @@ public interface Group {
     Errors commitError(String memberId, String groupInstanceIdOrNull, int epoch, Collection<TopicPartition> partitions);
 
     /** Returns the oldest version of OffsetCommit that its members may use. */
-    int oldestCommitVersion();
+    default int oldestCommitVersion() {
+        return 0;
+    }
 
     /** Returns true for a member of the classic protocol in a group of another kind. It may use all versions of OffsetCommit. */
     default boolean hasClassicMember(String memberId) {
@@ -42,7 +44,9 @@ public interface Group {
     }
 
     /** Returns {@code NONE} if committed offsets may be read. A client that is no member has no id, and the epoch -1. */
-    Errors fetchError(String memberIdOrNull, int memberEpoch);
+    default Errors fetchError(String memberIdOrNull, int memberEpoch) {
+        return Errors.NONE;
+    }
 
     /** Returns {@code NONE} if the offsets of topics to which it is not subscribed may be deleted. */
     Errors offsetDeleteError();

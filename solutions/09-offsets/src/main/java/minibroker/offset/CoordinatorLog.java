@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,8 +18,8 @@ import minibroker.group.CoordinatorTopic;
 import minibroker.log.AppendOrigin;
 import minibroker.log.LogOffsets;
 import minibroker.log.LogReader;
+import minibroker.metadata.LeaderListener;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.PartitionListener;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
@@ -48,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * <p>Replay is the only way in which the state changes, so a new coordinator has the same state as the old one. Loop thread
  * only. Kafka: {@code CoordinatorRuntime}.
  */
-public final class CoordinatorLog implements PartitionListener {
+public final class CoordinatorLog implements LeaderListener {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLog.class);
     private static final int BYTES_PER_TURN = 1 << 16;
     private static final int MOST_BYTES_AROUND_A_RECORD = 32;                     // its lengths, attributes and deltas
@@ -166,6 +167,16 @@ public final class CoordinatorLog implements PartitionListener {
     /** Returns the partition and offset of a record that is being loaded, for a message about it. */
     public String placeOf(Record record) {
         return (toLoad.isEmpty() ? topic : toLoad.peek().partition.topicPartition()) + ", offset " + record.offset();
+    }
+
+    /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
+    public <T> Optional<T> parse(Record record, BiFunction<ByteBuffer, ByteBuffer, T> fromKeyAndValue) {
+        try {
+            return Optional.ofNullable(fromKeyAndValue.apply(record.key(), record.value()));
+        } catch (RuntimeException e) {                                            // invalid lengths cause several kinds
+            LOG.error("{}: the record cannot be parsed, and is skipped", placeOf(record), e);
+            return Optional.empty();
+        }
     }
 
     /** Returns the number of the partition that stores the key. */
@@ -315,11 +326,6 @@ public final class CoordinatorLog implements PartitionListener {
         if (toLoad.size() == 1) {
             loadSoon();
         }
-    }
-
-    @Override
-    public void following(TopicIdPartition partition, int newLeader, int leaderEpoch) {
-        gone(partition);
     }
 
     @Override

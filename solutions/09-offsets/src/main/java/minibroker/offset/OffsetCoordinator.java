@@ -329,18 +329,15 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         }, () -> LOG.warn("{}: a record of an unknown kind is ignored", log.placeOf(record)));
     }
 
-    /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
+    /** Returns nothing for a record that makes no sense, or is of another kind. */
     public Optional<CoordinatorRecord> parse(Record record) {
-        try {
-            var parsed = CoordinatorRecordCodec.read(record.key(), record.value());
-            if (parsed.isPresent() && hasWrongLength(record, parsed.get())) {
+        return log.parse(record, (key, value) -> {
+            var parsed = CoordinatorRecordCodec.read(key, value).orElse(null);
+            if (parsed != null && hasWrongLength(record, parsed)) {
                 throw new IllegalArgumentException("a text has a wrong length");
             }
             return parsed;
-        } catch (RuntimeException e) {                                            // invalid lengths cause several kinds
-            LOG.error("{}: the record cannot be parsed, and is skipped", log.placeOf(record), e);
-            return Optional.empty();
-        }
+        });
     }
 
     /**

@@ -3,7 +3,7 @@ package minibroker.replication;
 import java.util.List;
 import java.util.function.Consumer;
 import minibroker.fetch.Purgatory;
-import minibroker.metadata.PartitionListener;
+import minibroker.metadata.LeaderListener;
 import minibroker.produce.DeletionGate;
 import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.TopicIdPartition;
@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
  * Answers a DeleteRecords request when the followers have deleted the records, too. They learn the new log start with their next
  * fetch, and report it when they have saved it. Loop thread only. Kafka: {@code DelayedDeleteRecords}.
  */
-public final class DeletedEverywhere implements DeletionGate, PartitionListener {
+public final class DeletedEverywhere implements DeletionGate, LeaderListener {
     private final ReplicationLeader replication;
     private final Purgatory<TopicIdPartition> purgatory;
 
@@ -41,11 +41,6 @@ public final class DeletedEverywhere implements DeletionGate, PartitionListener 
                 then.accept(Errors.REQUEST_TIMED_OUT);
             }
         }, List.of(partition), timeoutMs);
-    }
-
-    @Override
-    public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
-        purgatory.wake(partition);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import minibroker.log.PartitionLog;
 import minibroker.metadata.LeadershipProof;
 import minibroker.metadata.MetadataImage;
@@ -131,19 +132,15 @@ public record ProvenLeaderHandler(LeadershipProof proof, Supplier<MetadataImage>
 
     /** Nobody rebuilds a state from an internal topic in this way, and tools list those topics, too. */
     private void check(ListOffsetsRequest request, ListOffsetsResponseData response, List<Runnable> actions) {
-        var ends = new LinkedHashSet<TopicPartition>();
-        request.topics().forEach(topic -> topic.partitions().stream().filter(asked -> asked.timestamp() == LATEST_TIMESTAMP)
-                .forEach(asked -> ends.add(new TopicPartition(topic.name(), asked.partitionIndex()))));
-        for (var topic : response.topics()) {
-            for (var answer : topic.partitions()) {
-                var isCompacted = image.get().partition(topic.name(), answer.partitionIndex()).flatMap(this::logOf)
-                        .filter(log -> log.settings().compacted()).isPresent();
-                if (isCompacted && !Topic.isInternal(topic.name()) && request.replicaId() == CONSUMER_REPLICA_ID
-                        && ends.contains(new TopicPartition(topic.name(), answer.partitionIndex()))) {
-                    actions.add(() -> answer.setErrorCode(RETRY).setOffset(ListOffsetsResponse.UNKNOWN_OFFSET));
-                }
-            }
-        }
+        var compactedEnds = request.topics().stream()
+                .filter(topic -> request.replicaId() == CONSUMER_REPLICA_ID && !Topic.isInternal(topic.name()))
+                .flatMap(topic -> topic.partitions().stream().filter(asked -> asked.timestamp() == LATEST_TIMESTAMP)
+                        .flatMap(asked -> image.get().partition(topic.name(), asked.partitionIndex()).stream()))
+                .filter(partition -> logOf(partition).filter(log -> log.settings().compacted()).isPresent())
+                .map(TopicIdPartition::topicPartition).collect(Collectors.toCollection(LinkedHashSet::new));
+        response.topics().forEach(topic -> topic.partitions().stream()
+                .filter(answer -> compactedEnds.contains(new TopicPartition(topic.name(), answer.partitionIndex())))
+                .forEach(answer -> actions.add(() -> answer.setErrorCode(RETRY).setOffset(ListOffsetsResponse.UNKNOWN_OFFSET))));
     }
 
     private Optional<TopicIdPartition> find(Uuid topicId, String topic, int partition) {

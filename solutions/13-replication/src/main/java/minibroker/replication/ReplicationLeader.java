@@ -13,10 +13,10 @@ import minibroker.log.AppendOrigin;
 import minibroker.log.PartitionLog;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.EligibleReplicas;
+import minibroker.metadata.LeaderListener;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
-import minibroker.metadata.PartitionListener;
 import minibroker.produce.AppendGate;
 import minibroker.produce.HighWatermarkRule;
 import minibroker.produce.Partitions;
@@ -38,7 +38,7 @@ import org.apache.kafka.common.protocol.Errors;
  * <p>All changes of in-sync replicas that are due are proposed together, one proposal at a time, because a broker that stops can
  * be a follower in thousands of partitions. Loop thread only. Kafka: {@code ReplicaManager}, {@code AlterPartitionManager}.
  */
-public final class ReplicationLeader implements PartitionListener, HighWatermarkRule, FollowerProgress, AppendGate {
+public final class ReplicationLeader implements LeaderListener, HighWatermarkRule, FollowerProgress, AppendGate {
     private static final short ACKS_ALL = -1;
     private static final long RETRY_MS = 1_000;
     private static final long HELD_MS = 50;
@@ -87,11 +87,6 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
         if (log != null) {
             advance(log);
         }
-    }
-
-    @Override
-    public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
-        gone(partition);
     }
 
     @Override

@@ -24,8 +24,6 @@ import minibroker.transaction.CoordinatedTransaction.Request;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The transactional ids that this broker coordinates. Passes their requests to the {@link TransactionStateMachine}, and adds what
@@ -33,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * transaction (KIP-890). Loop thread only. Kafka: {@code TransactionCoordinator}, {@code TransactionStateManager}.
  */
 public final class TransactionCoordinator implements CoordinatorLog.State {
-    private static final Logger LOG = LoggerFactory.getLogger(TransactionCoordinator.class);
 
     private final CoordinatedTransaction.Shared shared;
     private final Settings settings;
@@ -194,16 +191,10 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
 
     @Override
     public void replay(Record record) {
-        String transactionalId;
-        Optional<StoredTransaction> stored;
-        try {
-            transactionalId = TransactionRecordCodec.readKey(record.key());
-            stored = Optional.ofNullable(record.value()).map(TransactionRecordCodec::readValue);
-        } catch (RuntimeException e) {                         // a tool may have written it, and the broker must still start
-            LOG.error("{}: the record cannot be parsed, and is skipped", shared.log().placeOf(record), e);
-            return;
-        }
-        stored.ifPresentOrElse(value -> findOrCreate(transactionalId).replay(value), () -> drop(transactionalId));
+        record Stored(String id, Optional<StoredTransaction> transaction) {}
+        shared.log().parse(record, (key, value) -> new Stored(TransactionRecordCodec.readKey(key),
+                Optional.ofNullable(value).map(TransactionRecordCodec::readValue))).ifPresent(stored ->
+                stored.transaction().ifPresentOrElse(value -> findOrCreate(stored.id()).replay(value), () -> drop(stored.id())));
     }
 
     /** Completes the transactions that the last coordinator has prepared. */

@@ -3,7 +3,6 @@ package minibroker.metrics;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.metrics.RequestMetrics.Part;
@@ -14,6 +13,7 @@ import minibroker.wire.ApiHandler;
 import minibroker.wire.ErrorCounts;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
+import minibroker.wire.WrappingResponder;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -142,7 +142,7 @@ public final class MeasuredHandler implements ApiHandler {
     }
 
     /** Passes the response to one request on, and notes when each part of its time has ended. */
-    private final class Measurement implements Responder {
+    private final class Measurement implements WrappingResponder {
         private final List<RequestMetrics> times;
         private final Responder client;
         private final long beganNanos = nowNanos();
@@ -195,23 +195,8 @@ public final class MeasuredHandler implements ApiHandler {
         }
 
         @Override
-        public void releaseRequest() {
-            client.releaseRequest();
-        }
-
-        @Override
-        public void whenGone(Runnable forget) {
-            client.whenGone(forget);
-        }
-
-        @Override
-        public void guard(Runnable step) {
-            client.guard(step);
-        }
-
-        @Override
-        public void whenFailed(Consumer<Throwable> listener) {
-            client.whenFailed(listener);
+        public Responder client() {
+            return client;
         }
 
         private void handlerReturned() {

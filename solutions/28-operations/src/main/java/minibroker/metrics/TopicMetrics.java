@@ -10,9 +10,9 @@ import minibroker.log.AppendDecision;
 import minibroker.log.AppendOrigin;
 import minibroker.log.DerivedState;
 import minibroker.log.DerivedStateFactory;
+import minibroker.metadata.LeaderListener;
 import minibroker.metadata.LocalJournal;
 import minibroker.metadata.MetadataImage.Topic;
-import minibroker.metadata.PartitionListener;
 import minibroker.record.BatchHeader;
 import minibroker.runtime.Clock;
 import minibroker.runtime.Storage;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicIdPartition;
  * topic, and for all together. Bytes are those of the stored batches, so they are counted after compression. Loop thread only.
  * Kafka: {@code BrokerTopicStats}.
  */
-public final class TopicMetrics implements DerivedStateFactory, PartitionListener {
+public final class TopicMetrics implements DerivedStateFactory, LeaderListener {
     private static final String PREFIX = "kafka.server:type=BrokerTopicMetrics,name=";
 
     private final Clock clock;
@@ -100,11 +100,6 @@ public final class TopicMetrics implements DerivedStateFactory, PartitionListene
     @Override
     public void leading(TopicIdPartition partition, int leaderEpoch) {
         trafficOf(partition).ledPartitions.add(partition.partition());
-    }
-
-    @Override
-    public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
-        gone(partition);
     }
 
     @Override

@@ -19,7 +19,6 @@ import minibroker.offset.CoordinatorRecord.GroupState;
 import minibroker.offset.OffsetCoordinator;
 import minibroker.reconciliation.CoordinatedConsumerGroup.Answer;
 import minibroker.reconciliation.GroupRecord.TargetEpoch;
-import minibroker.reconciliation.GroupRecordCodec.Stored;
 import minibroker.record.BatchHeader;
 import minibroker.record.Record;
 import minibroker.runtime.Clock;
@@ -197,23 +196,13 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
 
     @Override
     public void replay(Record record) {
-        parse(record).ifPresent(stored -> {
+        below.log().parse(record, GroupRecordCodec::read).ifPresent(stored -> {
             change(stored.groupId(), group -> group.replay(stored.record(), record.timestampMs()));
             var isNew = availability(stored.groupId()) == Errors.NONE;
             if (isNew && stored.record() instanceof TargetEpoch epoch && epoch.value() != null) {
                 rebalances++;
             }
         });
-    }
-
-    /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
-    private Optional<Stored> parse(Record record) {
-        try {
-            return Optional.of(GroupRecordCodec.read(record.key(), record.value()));
-        } catch (RuntimeException e) {
-            LOG.error("{}: the record cannot be parsed, and is skipped", below.log().placeOf(record), e);
-            return Optional.empty();
-        }
     }
 
     @Override

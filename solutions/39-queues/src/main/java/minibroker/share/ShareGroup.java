@@ -322,16 +322,6 @@ final class ShareGroup implements Group {
     }
 
     @Override
-    public int oldestCommitVersion() {
-        return 0;
-    }
-
-    @Override
-    public Errors fetchError(String memberIdOrNull, int memberEpoch) {
-        return Errors.NONE;
-    }
-
-    @Override
     public Errors offsetDeleteError() {
         return Errors.GROUP_ID_NOT_FOUND;
     }

@@ -28,7 +28,6 @@ import minibroker.share.ShareRecord.Epoch;
 import minibroker.share.ShareRecord.EpochOf;
 import minibroker.share.ShareRecord.Member;
 import minibroker.share.ShareRecord.StateOf;
-import minibroker.share.ShareRecordCodec.Stored;
 import minibroker.topics.Configuration;
 import minibroker.topics.GroupRules.Limited;
 import org.apache.kafka.common.protocol.Errors;
@@ -301,22 +300,12 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
 
     @Override
     public void replay(Record record) {
-        parse(record).ifPresent(stored -> {
+        below.log().parse(record, ShareRecordCodec::read).ifPresent(stored -> {
             change(stored.groupId(), group -> freeHeapBytes -= group.replay(stored.record()));
             if (stored.record().value() instanceof Epoch && below.log().availability(stored.groupId()) == Errors.NONE) {
                 rebalances++;
             }
         });
-    }
-
-    /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
-    private Optional<Stored> parse(Record record) {
-        try {
-            return Optional.of(ShareRecordCodec.read(record.key(), record.value()));
-        } catch (RuntimeException e) {
-            LOG.error("{}: the record cannot be parsed, and is skipped", below.log().placeOf(record), e);
-            return Optional.empty();
-        }
     }
 
     @Override

@@ -16,8 +16,8 @@ import minibroker.epoch.EpochComparison;
 import minibroker.epoch.HostedEpochs;
 import minibroker.epoch.LeaderEpochs;
 import minibroker.fetch.Purgatory;
+import minibroker.metadata.LeaderListener;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.PartitionListener;
 import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.runtime.Clock;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * first fetch of its group, and dropped when it is idle or the leader epoch changes. Loop thread only. Kafka:
  * {@code SharePartitionManager}.
  */
-public final class ShareLeader implements PartitionListener {
+public final class ShareLeader implements LeaderListener {
     private static final Logger LOG = LoggerFactory.getLogger(ShareLeader.class);
     private static final int HEAP_BYTES_PER_SHARE = 4096;           // with a few dozen ranges
     private static final int HEAP_BYTES_PER_WAIT = 128;
@@ -183,11 +183,6 @@ public final class ShareLeader implements PartitionListener {
     /** The state is read again even if this broker stays the leader, because another one may have led in between. */
     @Override
     public void leading(TopicIdPartition partition, int leaderEpoch) {
-        gone(partition);
-    }
-
-    @Override
-    public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
         gone(partition);
     }
 
