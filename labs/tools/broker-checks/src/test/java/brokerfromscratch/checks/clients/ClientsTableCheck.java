@@ -29,7 +29,8 @@ class ClientsTableCheck {
     void results() throws IOException {
         var text = Files.readString(repository().resolve(ResultTable.PAGE));
         var table = text.substring(text.indexOf(ResultTable.BEGIN), text.indexOf(ResultTable.END));
-        var rows = table.lines().filter(line -> line.startsWith("| ")).skip(1).map(line -> line.split("\\|")[1].trim());
+        var rows = table.lines().filter(line -> line.startsWith("| ")).skip(1)
+            .flatMap(line -> Stream.of(line.split("\\|")[1].trim().split(", ")));
         var passedByAll = table.lines().filter(line -> line.startsWith(ResultTable.ALL_PASS))
             .flatMap(line -> Stream.of(line.substring(ResultTable.ALL_PASS.length()).split(", |\\.$")));
         assertThat(Stream.concat(passedByAll, rows)).as(STALE)
@@ -40,7 +41,7 @@ class ClientsTableCheck {
     }
 
     @Test
-    @DisplayName("gives equal remarks one number, and says of a missing client that it was not run")
+    @DisplayName("gives equal remarks one number and equal results one row, and says of a missing client that it was not run")
     void remarks() {
         var outcomes = new EnumMap<Scenario, Outcome>(Scenario.class);
         for (var scenario : Scenario.values()) {
@@ -50,9 +51,9 @@ class ClientsTableCheck {
         outcomes.put(Scenario.LARGE, new Outcome(Outcome.Kind.SKIPPED, "it cannot"));
         var text = new ResultTable(List.of(new ClientReport(KCAT, "kcat 9.9", outcomes),
             ClientReport.notRun(KAFKAJS, "there is no npm on the PATH"))).markdown();
-        assertThat(text.lines()).contains("| Scenario | kcat 9.9 | kafkajs |", "| metadata | ok | not run [1] |",
-            "| topics | skipped [2] | not run [1] |", "| large | skipped [2] | not run [1] |",
+        assertThat(text.lines()).contains("| Scenario | kcat 9.9 | kafkajs |", "| topics, large | skipped [2] | not run [1] |",
             "1. there is no npm on the PATH", "2. it cannot");
+        assertThat(text.lines()).anyMatch(line -> line.startsWith("| metadata, ") && line.endsWith(" | ok | not run [1] |"));
     }
 
     @Test

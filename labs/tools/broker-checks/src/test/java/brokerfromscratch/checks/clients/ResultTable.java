@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The table of all clients, in Markdown: a row for each scenario, a column for each client, and a numbered list of
- * remarks. In CLIENTS.md, it is between two comments.
+ * The table of all clients, in Markdown: a column for each client, a row for the scenarios with the same results, and a
+ * numbered list of remarks. In CLIENTS.md, it is between two comments.
  */
 final class ResultTable {
     static final String PAGE = "mini-broker/CLIENTS.md";
@@ -43,9 +43,12 @@ final class ResultTable {
         }
         lines.add(row("Scenario", reports.stream().map(ClientReport::heading).toList()));
         lines.add(row("---", reports.stream().map(report -> "---").toList()).replace(" ", ""));
+        var titlesByCells = new LinkedHashMap<List<String>, List<String>>();
         for (var scenario : scenarios.stream().filter(each -> !passedByAll.contains(each)).toList()) {
-            lines.add(row(scenario.title(), reports.stream().map(report -> cell(report.outcomes().get(scenario))).toList()));
+            var cells = reports.stream().map(report -> cell(report.outcomes().get(scenario))).toList();
+            titlesByCells.computeIfAbsent(cells, _ -> new ArrayList<>()).add(scenario.title());
         }
+        titlesByCells.forEach((cells, titles) -> lines.add(row(String.join(", ", titles), cells)));
         if (!remarks.isEmpty()) {
             lines.add("");
             remarks.forEach((remark, number) -> lines.add(number + ". " + remark));
