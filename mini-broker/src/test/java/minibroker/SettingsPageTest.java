@@ -21,7 +21,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The mark of a table is "broker", "topic" or "group", and a pattern. A setting is in the first table whose pattern it has. */
+/**
+ * The mark of a table is "broker", "topic" or "group", and a pattern. A setting is in the first table whose pattern it has. A
+ * third word, "fixed", marks settings that accept only their defaults, so their table doesn't say when they can change.
+ */
 @DisplayName("SETTINGS.md")
 @TestMethodOrder(MethodOrderer.MethodName.class)            // with -Dpages.update, the first test writes the page
 class SettingsPageTest {
@@ -53,7 +56,7 @@ class SettingsPageTest {
                 .filter(setting -> setting.brokerName() != null)                    // the two names share a row
                 .forEach(setting -> withoutRow.get("broker").remove(setting.brokerName()));
 
-        GeneratedTables.check(PAGE, mark -> table(mark.split(" ")[0], Pattern.compile(mark.split(" ")[1])));
+        GeneratedTables.check(PAGE, this::tableAt);
 
         assertThat(withoutRow.values().stream().flatMap(settings -> settings.keySet().stream()))
                 .as("settings that fit no table; add them to the pattern in a mark of the page").isEmpty();
@@ -86,6 +89,12 @@ class SettingsPageTest {
             }
         }
         return sources;
+    }
+
+    private List<List<String>> tableAt(String mark) {
+        var words = mark.split(" ");
+        var rows = table(words[0], Pattern.compile(words[1]));
+        return mark.endsWith(" fixed") ? rows.subList(1, rows.size()) : rows;
     }
 
     private List<List<String>> table(String kind, Pattern names) {
