@@ -163,6 +163,11 @@ public final class Broker {
         metadata.addPartitionListener(fetchers);
     }
 
+    /**
+     * Fills the table of requests. The logs add AlterReplicaLogDirs, security the requests for users, ACLs and quotas, and the
+     * coordination DescribeQuorum, except with ZooKeeper. {@code protect} adds the requests for logins, and the wrappers
+     * {@code ThrottleHandler}, {@code AdminRequestLimit} and {@code DenialHandler}. A wrapper covers only the handlers before it.
+     */
     private void listenForClients() throws IOException {
         var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted())
                 .table(barrier, membership::lacksNewEpochs);

@@ -29,5 +29,16 @@
  *
  * <p>Later layers add {@link minibroker.log.DerivedState}, which is computed from the batch headers. The event-loop thread owns
  * everything. Kafka's counterparts are {@code UnifiedLog}, {@code LocalLog}, {@code LogLoader} and {@code LogManager}.
+ *
+ * <p>Later layers attach through these extension points:
+ *
+ * <ul>
+ *   <li>{@code DerivedState} lets layers 14, 20, 21, 22 and 28 follow each append. With {@code StateSnapshots}, a startup reads
+ *       only each log's last segment.
+ *   <li>{@code AppendOrigin} lets coordinators, followers and the quorum append without the checks for clients.
+ *   <li>{@code Logs} is implemented by {@code LogPlacement} in layer 28, for multiple directories.
+ *   <li>{@code LogDirectory.replaceSegments} lets layer 11 swap in compacted segments.
+ *   <li>{@code LogReader} lets journals and coordinators read a long log over several turns.
+ * </ul>
  */
 package minibroker.log;

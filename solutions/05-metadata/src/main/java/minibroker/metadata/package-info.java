@@ -15,5 +15,15 @@
  *
  * <p>A later layer adds its own kinds of {@link minibroker.metadata.MetadataRecord} without a change here, for example
  * {@code ProducerIdsRecord} in layer 20. Labs 15 to 18 replace the journal by a controller and a quorum.
+ *
+ * <p>Later layers attach through these extension points:
+ *
+ * <ul>
+ *   <li>{@code MetadataJournal} is a {@code LocalJournal} on a single broker, a {@code ZooKeeperJournal} in layer 16, and a
+ *       {@code QuorumJournal} in layer 18.
+ *   <li>{@code MetadataRecord} and {@code MetadataImage.withPart} let layers 20, 27 and 28 add metadata. They register their
+ *       records in {@code MetadataRecords}.
+ *   <li>{@code PartitionListener} is for everything that reacts when this broker gains or loses a partition.
+ * </ul>
  */
 package minibroker.metadata;

@@ -13,5 +13,8 @@
  *
  * <p>{@link minibroker.offset.CoordinatorLog} does not know what it stores: other coordinators can use it, too.
  * {@link minibroker.offset.ProvenCoordinatorHandler} keeps a coordinator that was replaced from misleading its clients.
+ *
+ * <p>Extension point: with a {@code CoordinatorLog.State}, layers 21, 30 and 39 load, append, replay and fail over in the same
+ * way as this one.
  */
 package minibroker.offset;

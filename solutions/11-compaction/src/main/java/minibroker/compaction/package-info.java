@@ -13,5 +13,7 @@
  * </pre>
  *
  * <p>Begin with {@link minibroker.compaction.Cleaner}: it is the idea, the other classes carry it out.
+ *
+ * <p>Extension point: {@code CompactedReplicas} in layer 13 uses {@code LogCleaner.waitForReplicas}.
  */
 package minibroker.compaction;

@@ -11,5 +11,7 @@
  *
  * <p>{@link minibroker.epoch.LeaderEpochs} contains the idea. Layer 13 works without it, but then a follower that truncates to
  * its high watermark can remove acknowledged records; {@code TwoLeadersFailCheck} shows how.
+ *
+ * <p>Code in lower layers: {@code ReplicaFetcher} in layer 13 sends the last epoch, and reads the diverging one.
  */
 package minibroker.epoch;

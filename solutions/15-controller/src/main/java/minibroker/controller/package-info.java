@@ -16,5 +16,8 @@
  * them, {@link minibroker.controller.LogComparison} finds the best log.
  *
  * <p>Before a broker joins, {@link minibroker.controller.IdOwnership} makes sure that its id belongs to its data directory.
+ *
+ * <p>Code in lower layers: layer 05 stores the eligible leader replicas ({@code EligibleReplicas}), and layer 13 holds back the
+ * high watermark while there are any.
  */
 package minibroker.controller;

@@ -15,5 +15,10 @@
  *
  * <p>The JDK and kafka-clients do all cryptography. SCRAM's classes take their nonces from a {@code SecureRandom}, so the bytes
  * of such a login differ between two simulations with the same seed.
+ *
+ * <p>Extension point: layer 39 applies quotas to ShareFetch with {@code ThrottleHandler.alsoFor}.
+ *
+ * <p>Code in lower layers: TLS is implemented in layer 00 ({@code TlsChannel}). For ACLs, layer 04 declares {@code Access}, and
+ * the handlers of all layers consult it.
  */
 package minibroker.security;

@@ -19,5 +19,8 @@
  * <p>{@link minibroker.directories.CutRecords} keeps what a recovery removes from a log, in a folder of the same directory.
  *
  * <p>Kafka: {@code LogManager} and {@code LogDirFailureChannel}; KIP-112, KIP-113 and KIP-858.
+ *
+ * <p>Code in lower layers: layer 05 stores the replicas of failed directories ({@code OfflineReplicas}), and layers 13 and 15
+ * skip them.
  */
 package minibroker.directories;

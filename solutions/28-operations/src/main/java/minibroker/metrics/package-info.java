@@ -11,5 +11,7 @@
  *
  * <p>While the broker works, it only counts. Gauges, rates and percentiles are computed when a reader asks
  * {@link minibroker.metrics.Metrics} for a copy, and only that copy leaves the event loop.
+ *
+ * <p>Code in lower layers: layer 00 measures how long a request was queued.
  */
 package minibroker.metrics;

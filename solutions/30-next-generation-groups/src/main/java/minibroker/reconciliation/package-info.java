@@ -16,5 +16,8 @@
  * <p>Begin with {@link minibroker.reconciliation.Reconciler}, then read {@link minibroker.reconciliation.GroupChange}. Offsets,
  * and the requests that list and delete groups, stay with layers 07 and 09; see {@link minibroker.group.Group}.
  * {@link minibroker.reconciliation.Migration} shows how a running group changes its protocol.
+ *
+ * <p>Code in lower layers: layer 05 handles the requests for group settings, and the handlers of layers 07, 09 and 21 accept any
+ * {@code Group}.
  */
 package minibroker.reconciliation;

@@ -18,5 +18,7 @@
  * minibroker.share.LeaderLog} how far it goes back after an unclean election, and {@link minibroker.share.SkippedRecords} logs.
  *
  * <p>Begin with {@link minibroker.share.InFlightRecords}, then read {@link minibroker.share.SharePartition}.
+ *
+ * <p>Code in lower layers: the same as for layer 30, see {@code minibroker.reconciliation}.
  */
 package minibroker.share;
