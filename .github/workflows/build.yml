@@ -3,6 +3,7 @@
 # The jars' version has no -SNAPSHOT: the tag vN gets mini-broker-N.jar, mini-broker-junit-N.jar and the offline archive.
 # It is off unless the repository variable RUN_WORKFLOW is true, because readers push this file to their own repositories.
 # A pull request from a fork gets no variables, so its tests run if the repository it goes to has the topic run-workflow.
+# Add that topic under "About", on the repository's front page.
 # See "Releases" in CONTRIBUTING.md.
 name: build
 

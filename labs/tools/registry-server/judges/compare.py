@@ -1,6 +1,7 @@
 """Sends the same requests to two registries, and compares the answers. Usage: compare.py OUR_URL KARAPACE_URL
 
 Statuses, error codes and bodies must be equal. The words of messages may differ, and ids are compared in their order of appearance.
+`lab run --registry` starts ours at http://127.0.0.1:8081. Karapace needs other brokers or another KARAPACE_TOPIC_NAME.
 """
 import json
 import sys
@@ -14,18 +15,15 @@ Request = tuple[str, str, Any]
 RUN = "judge" + uuid.uuid4().hex[:8]
 LEVELS = ["NONE", "BACKWARD", "FORWARD", "FULL", "BACKWARD_TRANSITIVE", "FORWARD_TRANSITIVE", "FULL_TRANSITIVE"]
 
-
 def record(*fields: tuple[Any, ...]) -> dict[str, str]:
     """Each field is a name, a type, and perhaps a default."""
     described = [dict(zip(("name", "type", "default"), field)) for field in fields]
     return {"schema": json.dumps({"type": "record", "name": RUN, "fields": described})}
 
-
 A, B, BREAKING = record(("a", "int")), record(("a", "int"), ("b", "int", 0)), record(("a", "string"))
 CHANGES = [record(("a", "int"), ("b", "int")), record(("b", "int", 0)), record(("a", "long"), ("b", "int", 0)), BREAKING,
            record(("a", "int"), ("b", "int", 0), ("c", ["null", "string"], None)), record(("a", "int"), ("c", "int")),
            record(("a", ["int", "null"]), ("b", "int", 0)), record(("a", "int"), ("b", "string", ""))]
-
 
 def requests() -> Iterator[Request]:
     s, other = f"/subjects/{RUN}", f"/subjects/{RUN}-%C3%BC"
@@ -60,7 +58,6 @@ def requests() -> Iterator[Request]:
         yield from (("POST", f"/compatibility/subjects/{subject}/versions/latest", change) for change in CHANGES)
         yield from (("POST", f"/subjects/{subject}/versions", change) for change in CHANGES)
 
-
 class Registry:
     def __init__(self, url: str) -> None:
         self.url = url
@@ -90,7 +87,6 @@ class Registry:
             return {key: bool(value) if key.startswith("message") else value for key, value in body.items()}
         return body
 
-
 def main(our_url: str, their_url: str) -> None:
     ours, theirs, different = Registry(our_url), Registry(their_url), 0
     all_requests = list(requests())
@@ -101,7 +97,6 @@ def main(our_url: str, their_url: str) -> None:
             print(*request, f"\n  ours    {answers[0]}\n  theirs  {answers[1]}")
     print(f"{len(all_requests)} requests, {different} different answers")
     sys.exit(1 if different else 0)
-
 
 if __name__ == "__main__":
     main(*sys.argv[1:]) if len(sys.argv) == 3 else sys.exit(__doc__)

@@ -1,6 +1,6 @@
 """Registers schemas at two instances, while one of them and the leader of _schemas are killed. Usage: kills.py
 
-It starts `lab run --brokers 3 --registry` on free ports, in a temporary folder. Not for Windows.
+Each acknowledged id must survive. It starts `lab run --brokers 3 --registry` on free ports, in a temporary folder. Not for Windows.
 """
 import json
 import os
@@ -24,7 +24,6 @@ started: list[subprocess.Popen[str]] = []
 acknowledged: list[tuple[int, str, str]] = []        # id, subject, schema
 done = threading.Event()
 
-
 def start(command: list[str], *awaited: str) -> str:
     """Returns what the process has printed until all patterns were there."""
     process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
@@ -36,10 +35,8 @@ def start(command: list[str], *awaited: str) -> str:
             return output
     raise SystemExit(f"{command} has ended:\n{output}")
 
-
 def start_registry(brokers: str, port: str) -> str:
     return re.findall(REGISTRY, start(["java", "-XX:TieredStopAtLevel=1", "-jar", str(JAR), brokers, port], REGISTRY))[0][0]
-
 
 def register(url: str, name: str) -> None:
     """Registers new schemas until the end. Both instances compete for the ids, and for the versions of 3 subjects."""
@@ -52,7 +49,6 @@ def register(url: str, name: str) -> None:
         except Exception:                        # the client passes on the errors of whichever HTTP library it finds
             done.wait(0.5)
 
-
 def await_more(count: int) -> None:
     before, deadline = len(acknowledged), time.monotonic() + 120
 
@@ -63,7 +59,6 @@ def await_more(count: int) -> None:
         time.sleep(0.1)
     expect(f"each instance has registered {count} more schemas", have_both(), True)
 
-
 def verify(url: str) -> None:
     client = SchemaRegistryClient({"url": url})
     listed = {(subject, client.get_version(subject, version).schema_id)
@@ -72,7 +67,6 @@ def verify(url: str) -> None:
     wrong = [schema_id for schema_id, subject, schema in acknowledged
              if (subject, schema_id) not in listed or json.loads(client.get_schema(schema_id).schema_str) != json.loads(schema)]
     expect(f"{url} has all {len(acknowledged)} acknowledged schemas, each under its id", wrong, [])
-
 
 def main(folder: str) -> None:
     output = start([str(ROOT / "lab"), "run", "--brokers", "3", "--port", "0", "--registry-port", "0", "--data", folder],
@@ -96,7 +90,6 @@ def main(folder: str) -> None:
         writer.join()
     for url in (first, second, start_registry(brokers, "0")):
         verify(url)
-
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as data:

@@ -1,6 +1,7 @@
 """Runs the lines of chapter 40 that use a REST proxy, and compares what they print. Usage: proxy.py PROXY_URL BROKER_HOST:PORT
 
 It needs curl. Each run has a topic and a group of its own.
+For mini-broker/deploy/compose.yaml with `--profile registry`, the arguments are http://127.0.0.1:8082 127.0.0.1:19092.
 """
 import json
 import shlex
@@ -15,12 +16,10 @@ from confluent_kafka.admin import AdminClient, NewTopic
 CHAPTER = Path(__file__).resolve().parents[4] / "book/chapters/40-schemas.adoc"
 VARYING = {"partition", "timestamp", "base_uri"}
 
-
 def comparable(text: str) -> Any:
     def without_varying(fields: dict[str, Any]) -> dict[str, Any]:
         return {key: value for key, value in fields.items() if key not in VARYING}
     return json.loads(text, object_hook=without_varying) if text.strip() else None
-
 
 def main(url: str, brokers: str) -> None:
     name, admin = "doors-" + uuid.uuid4().hex[:8], AdminClient({"bootstrap.servers": brokers})
@@ -38,7 +37,6 @@ def main(url: str, brokers: str) -> None:
             sys.exit(f"FAILED  the chapter prints {printed}")
     admin.delete_topics([name])[name].result()
     print("All answers are as in the chapter.")
-
 
 if __name__ == "__main__":
     main(sys.argv[1].rstrip("/"), sys.argv[2]) if len(sys.argv) == 3 else sys.exit(__doc__)

@@ -1,4 +1,7 @@
-"""Lets confluent-kafka's Avro serializer use a registry and a broker. Usage: serializer.py REGISTRY_URL BROKER_HOST:PORT"""
+"""Lets confluent-kafka's Avro serializer use a registry and a broker. Usage: serializer.py REGISTRY_URL BROKER_HOST:PORT
+
+For `lab run --registry`, the arguments are http://127.0.0.1:8081 127.0.0.1:9092.
+"""
 import json
 import sys
 import uuid
@@ -10,17 +13,14 @@ from confluent_kafka.schema_registry import Schema, SchemaRegistryClient, Schema
 from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerializer
 from confluent_kafka.serialization import MessageField, SerializationContext
 
-
 def reading(*more: dict[str, Any]) -> str:
     fields = [{"name": "container", "type": "string"}, *more, {"name": "celsius", "type": "int"}]
     return json.dumps({"type": "record", "name": "Reading", "doc": "Kühlcontainer", "fields": fields})
-
 
 def expect(what: str, found: object, expected: object) -> None:
     if found != expected:
         sys.exit(f"FAILED  {what}: expected {expected}, found {found}")
     print(f"ok      {what}")
-
 
 def main(url: str, brokers: str) -> None:
     topic = f"judge-{uuid.uuid4().hex[:8]}"
@@ -63,7 +63,6 @@ def main(url: str, brokers: str) -> None:
     expect("the subject is deleted", client().delete_subject(subject), [1, 2, 3])
     expect("its records can still be read", AvroDeserializer(client())(values[0], context)["celsius"], -18)
     admin.delete_topics([topic])[topic].result()
-
 
 if __name__ == "__main__":
     main(*sys.argv[1:]) if len(sys.argv) == 3 else sys.exit(__doc__)

@@ -1,4 +1,5 @@
 // Lets franz-go's pkg/sr use a registry. Usage: go run . REGISTRY_URL
+// For `lab run --registry`, that is http://127.0.0.1:8081.
 package main
 
 import (

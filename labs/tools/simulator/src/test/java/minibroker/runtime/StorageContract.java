@@ -67,6 +67,10 @@ public abstract class StorageContract {
         assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("bcdef");
     }
 
+    /**
+     * Fails under Wine 8, where a deleted file keeps its name while it is open. Windows releases the name immediately, since
+     * version 1903; see https://github.com/dotnet/corefx/pull/38186.
+     */
     @Test
     @DisplayName("a deleted file stays readable for whoever holds it, until the last release")
     void deletedButHeld() throws IOException {

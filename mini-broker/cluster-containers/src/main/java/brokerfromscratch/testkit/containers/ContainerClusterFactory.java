@@ -10,6 +10,8 @@ import org.testcontainers.containers.Network;
 /**
  * Plans clusters of Apache Kafka in containers. The brokers talk to each other in a network of Docker, which cannot be cut. The
  * engine must publish its ports on this machine.
+ *
+ * <p>A restart takes 12 to 40 s, so a producer that must survive several needs a long {@code delivery.timeout.ms}.
  */
 public final class ContainerClusterFactory implements ClusterFactory {
     private static final String IMAGE = "apache/kafka:4.4.0";

@@ -47,6 +47,13 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Devents=stop:2,stop:0,kill:1} says which pods are stopped or killed, and in which order. {@code -Dimage=NAME} uses an
  * existing image; otherwise one is built, and {@code -Dbase.image=NAME} names an image with a JDK for it.
+ *
+ * <p>If podman cannot download base images, you can make one on Debian:
+ *
+ * <pre>
+ *   debootstrap --variant=minbase --include=openjdk-25-jdk-headless trixie rootfs
+ *   tar -C rootfs -c . | podman import - localhost/debian-jdk
+ * </pre>
  */
 @Tag("kubernetes")
 @DisplayName("The pods of the chart")

@@ -7,7 +7,20 @@ import net.bytebuddy.agent.builder.AgentBuilder;
 import net.bytebuddy.implementation.StubMethod;
 import net.bytebuddy.matcher.ElementMatchers;
 
-/** Empties a few methods around Kafka's tests when their classes are loaded. README.md gives the reason for each. */
+/**
+ * Empties a few methods around Kafka's tests when their classes are loaded:
+ *
+ * <ul>
+ *   <li>The four {@code setGroup...} methods of the Streams tests change settings of the Streams protocol, even in variants that
+ *       don't use it.
+ *   <li>{@code disableEligibleLeaderReplicas} can't work, because our features cannot be turned off.
+ *   <li>{@code verifyShareGroupStateTopicRecordsProduced}, with which most of {@code ShareConsumerTest} ends, waits for any three
+ *       records in {@code __share_group_state}, which we lack.
+ *   <li>{@code tearDown} in that class clears Kafka's metrics, with a method that 4.4.0 moved.
+ * </ul>
+ *
+ * <p>The adapter also leaves out the search for leaked threads, because other tests run at the same time.
+ */
 final class DroppedSteps {
     private static final Map<String, List<String>> METHODS = Map.of(
             "org.apache.kafka.streams.integration.utils.EmbeddedKafkaCluster",

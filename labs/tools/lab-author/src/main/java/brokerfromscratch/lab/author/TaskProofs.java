@@ -21,7 +21,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Proves the tasks of one of the labs 31 to 38 with the quick tests, at the end of their steps and in the finished broker. */
+/**
+ * Proves the tasks of one of the labs 31 to 38 with the quick tests, at the end of their steps and in the finished broker.
+ *
+ * <p>In both places, our answer and the alternative must pass, the stub must be open, and each wrong answer must fail with its
+ * message. Our answer must also pass while the step's later tasks are open, and at the end of every later lab. No test of the lab
+ * may fail at an earlier step.
+ */
 final class TaskProofs {
     private static final int WRONG_ANSWERS = 2;
 

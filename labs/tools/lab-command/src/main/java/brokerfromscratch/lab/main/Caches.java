@@ -22,6 +22,8 @@ import java.util.Set;
 /**
  * Makes the AOT caches of the broker, the runner and this command. That takes too long for the build, and a course that was
  * unpacked or moved has no build. So a process does it in the background after a command, while the learner reads the output.
+ *
+ * <p>For the tests, {@code mvn verify} makes the broker's cache itself.
  */
 final class Caches {
     private static final String TRAINING_LAB = "02-segments";

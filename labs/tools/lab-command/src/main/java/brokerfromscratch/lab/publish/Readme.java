@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
  * <p>For the small broker, it says how many tasks the learner wrote and, if it's more than a quarter, how much of the code the
  * course provides. It also names the labs in which the learner got finished code and wrote no task. The course's name links to
  * the clone's remote {@code origin}, unless that is a folder.
+ *
+ * <p>It has the last run of {@code lab demo --mine --brokers 3} that passed and the last complete {@code lab incident night},
+ * that of the learner's route first. On the route for applications, it begins with the application. It speaks to a visitor, so
+ * "your" becomes "my", even in the output of a moment.
  */
 final class Readme {
     static final String LICENCE = "licenses/broker-from-scratch.txt";
