@@ -282,7 +282,11 @@ public final class Bench {
 
     // ---- next to an earlier jar ----
 
-    /** Two warm JVMs of the same jar differ for as long as they run, so only a new pair of them is an independent sample. */
+    /**
+     * Two warm JVMs of the same jar differ for as long as they run, so only a new pair of them is an independent sample. Each
+     * pair warms up, writes 16 KiB batches for 60 rounds (clusters: 40), and gives its median ratio. The result is the
+     * geometric mean of these.
+     */
     private void change(int nodes) throws Exception {
         var ratios = new ArrayList<Double>();
         try {

@@ -1,6 +1,7 @@
 """Registers schemas at two instances, while one of them and the leader of _schemas are killed. Usage: kills.py
 
-Each acknowledged id must survive. It starts `lab run --brokers 3 --registry` on free ports, in a temporary folder. Not for Windows.
+It starts `lab run --brokers 3 --registry` on free ports, in a temporary folder. Not for Windows.
+Each acknowledged id must survive.
 """
 import json
 import os

@@ -23,7 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An answer has all pictures and sentences, and a hash of the time and the bytes of every frame and every write to a disk. */
+/**
+ * An answer has all pictures and sentences, and a hash of the time and the bytes of every frame and every write to a disk.
+ *
+ * <p>If only this test fails, look for code that depends on the order of a {@code HashMap} or a {@code Set.of}, which differs in
+ * TeaVM. {@code -Dseed=N} repeats one game, and {@code "-Dplayground.readable=true"} keeps the names of methods in the script.
+ */
 @Tag("long")
 @EnabledIf(value = "brokerfromscratch.browser.Browser#isInstalled",
     disabledReason = "the compiled brokers are tested only if chromium and chromedriver are on the PATH")

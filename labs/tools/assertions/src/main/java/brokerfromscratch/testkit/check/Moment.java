@@ -12,6 +12,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Marks the end of a lab: a class of checks in which an unmodified Kafka client uses the complete broker with the learner's
  * layer. It runs when all core steps pass, or alone with {@code lab moment}.
+ *
+ * <p>A moment fails by itself when a broker's event loop or a process of its {@code @ClusterTest} dies. While it waits for an
+ * application, call {@code requireAlive} of {@code WatchedStreams} or {@code ApplicationProcess}.
  */
 @Documented
 @Tag("moment")

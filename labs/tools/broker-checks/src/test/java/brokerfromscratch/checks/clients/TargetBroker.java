@@ -14,6 +14,10 @@ import java.util.Optional;
  * The broker that the clients are tried on.
  *
  * @param cluster null for a broker that somebody else has started
+ *
+ * <p>A broker that you name with {@code --against} needs a {@code group.min.session.timeout.ms} of at most 3000, and a
+ * {@code group.consumer.session.timeout.ms} of at most 20000. On Kafka, lower {@code group.consumer.min.session.timeout.ms} with
+ * it. That broker is never killed, and the scenario {@code compacted} is skipped.
  */
 record TargetBroker(String bootstrapServers, Cluster cluster) implements AutoCloseable {
     /** For the brokers that we start. With Kafka's defaults, each new group waits 3 s, and a session is at least 6 s long. */
