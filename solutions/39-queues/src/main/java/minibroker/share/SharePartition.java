@@ -280,9 +280,8 @@ final class SharePartition {
             then.accept(Errors.INVALID_RECORD_STATE);
         } else {
             all.forEach(this::reportSkipped);
+            portion.acknowledged(all, state);
             changed();
-            portion.acknowledged(all);
-            findSuspects();
             writer.store(PATIENCE_MS, then);
         }
     }
@@ -323,6 +322,9 @@ final class SharePartition {
             var before = state;
             followSettings();                                       // a raised delivery limit must save these records
             reportFailed(state, range -> range.lock() != null && ended.test(range.lock()));
+            if (state.locks().anyMatch(ended)) {
+                portion.workerLost();
+            }
             records.release(ended);
             changed();
             storeIfNot(before);

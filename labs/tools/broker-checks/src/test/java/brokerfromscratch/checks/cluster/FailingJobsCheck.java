@@ -58,7 +58,7 @@ class FailingJobsCheck {
         assertThat(fetch(0, 0)).containsExactly("4x3", "5x3");
 
         queue.askOnce(queue.leader(0), queue.requests(0).acknowledge("member", 1,
-                List.of(ShareRequests.batch(4, 4, AcknowledgeType.ACCEPT), ShareRequests.batch(5, 5, AcknowledgeType.RELEASE))));
+                List.of(ShareRequests.batch(4, 4, AcknowledgeType.RELEASE), ShareRequests.batch(5, 5, AcknowledgeType.ACCEPT))));
 
         assertThat(fetch(0, 0)).containsExactly("6x3", "7x3", "8x3", "9x3");
     }
