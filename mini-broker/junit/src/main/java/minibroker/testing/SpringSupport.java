@@ -29,7 +29,8 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             owner.closeWith(SpringApplications.ALL::closeBefore);
-            var cluster = owner.forClass(configuration.getTestClass()).cluster(context.getEnvironment()::resolveRequiredPlaceholders);
+            var cluster = owner.forClass(configuration.getTestClass())
+                .cluster(context.getEnvironment()::resolveRequiredPlaceholders);
             var addresses = new HashMap<String, Object>();
             PROPERTIES.forEach(name -> addresses.put(name, cluster.bootstrapServers()));
             addresses.put("spring.kafka.streams.state-dir", cluster.streamsSettings("any").get("state.dir"));

@@ -12,7 +12,7 @@ final class Changes {
 
     static List<String> between(Cluster before, Cluster after) {
         if (before.id() != null && !before.id().equals(after.id())) {
-            return List.of("Another cluster answers at this address, with the id " + after.id() + ".");
+            return List.of("Another cluster answers at this address.");
         }
         var sentences = new ArrayList<String>();
         for (var node : after.nodes()) {

@@ -230,7 +230,8 @@ final class Console implements AutoCloseable {
         var old = traffic;
         traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events, losses);
         Utils.closeQuietly(old, "producer");
-        events.add(traffic == null ? "The producer is off." : "A producer writes to " + topic.name() + " with acks=" + acks + ".");
+        events.add(traffic == null ? "The producer is off."
+            : "A producer writes to " + topic.name() + " with acks=" + acks + ".");
     }
 
     private void repeat(Watch watch, long pauseMs) {
