@@ -48,7 +48,7 @@
         monitor.runUntil(() -> topics.committed("monitors", 0) == 1);
         assertThat(monitor.processed()).containsExactly("c1");
     }
-  message: processes c1=-18 (2 times)
+  message: a correct monitor that goes back and retries
 - seen: creates its rule too late
   step: 1
   test: |

@@ -9,7 +9,7 @@ import minibroker.testing.WithCluster;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Our test for each bug. Each fails until you fix its monitor, so Maven runs them only with {@code -Dtest=OurAnswers}. */
+/** Our tests for each bug. Each fails until you fix its monitor, so Maven runs them only with {@code -Dtest=OurAnswers}. */
 @WithCluster
 class OurAnswers {
     @ParameterizedTest
@@ -30,6 +30,19 @@ class OurAnswers {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"ONE", "CORRECT"})
+    void bug1WithAnotherException(Version version, TestCluster cluster) throws Exception {
+        var topics = Topics.empty(cluster);
+        topics.send(0, "c1=-18");
+        var fault = cluster.next("OffsetCommit").failWith("ILLEGAL_GENERATION");
+
+        try (var monitor = new RunningMonitor(version, cluster)) {
+            fault.await();
+            monitor.runUntil(() -> topics.committed("monitors", 0) == 1);
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"TWO", "CORRECT"})
     void bug2(Version version, TestCluster cluster) throws Exception {
         // tag::bug2[]
@@ -46,6 +59,22 @@ class OurAnswers {
         }
         assertThat(topics.read(DEAD_LETTERS)).as("dead letters").contains("c1=sensor error");
         // end::bug2[]
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TWO", "CORRECT"})
+    void bug2InItsOtherPlace(Version version, TestCluster cluster) throws Exception {
+        var topics = Topics.empty(cluster);
+        topics.send(0, "broken=-17");
+        var fault = cluster.next("Produce").failWith("TOPIC_AUTHORIZATION_FAILED");
+
+        try (var monitor = new RunningMonitor(version, cluster)) {
+            fault.await();
+            eventually().until(() -> monitor.hasCrashed() || topics.committed("monitors", 0) == 1);
+        }
+        if (topics.committed("monitors", 0) == 1) {
+            assertThat(topics.read(DEAD_LETTERS)).as("dead letters").contains("broken=-17");
+        }
     }
 
     @ParameterizedTest

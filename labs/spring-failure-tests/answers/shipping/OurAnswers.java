@@ -7,7 +7,7 @@ import minibroker.testing.WithCluster;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Our test for each bug. Each fails until you fix its listener, so Maven runs them only with {@code -Dtest=OurAnswers}. */
+/** Our tests for each bug. Each fails until you fix its listener, so Maven runs them only with {@code -Dtest=OurAnswers}. */
 @WithCluster
 class OurAnswers {
     @ParameterizedTest
@@ -44,6 +44,22 @@ class OurAnswers {
         }
         assertThat(topics.read("readings-dlt")).contains("c1=sensor error");
         // end::bug2[]
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TWO", "CORRECT"})
+    void bug2InItsOtherPlace(Version version, TestCluster cluster) throws Exception {
+        var topics = Topics.empty(cluster);
+        topics.send(0, "broken=-17");
+        var fault = cluster.next("Produce").failWith("TOPIC_AUTHORIZATION_FAILED");
+
+        try (var monitor = new RunningMonitor(version, cluster)) {
+            fault.await();
+            Topics.eventually().until(() -> monitor.hasCrashed() || topics.committed("monitors", 0) == 1);
+        }
+        if (topics.committed("monitors", 0) == 1) {
+            assertThat(topics.read("readings-dlt")).as("dead letters").contains("broken=-17");
+        }
     }
 
     @ParameterizedTest

@@ -65,7 +65,8 @@ public final class Situation {
         var fault = trial.cluster().next(count, request).failWith(error);
         var monitor = timeoutOrNull == null ? trial.start()
             : trial.start(new ClientSettings(trial.cluster().bootstrapServers(), timeoutOrNull));
-        for (var hits = 1; hits <= count; hits++) {
+        play.runUntil(monitor, () -> fault.hits() > 0);
+        for (var hits = 2; hits <= count; hits++) {
             var wanted = hits;
             play.feedUntil(monitor, () -> fault.hits() >= wanted);
         }

@@ -10,8 +10,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures how long nothing has happened in a trial. Time counts only while all the monitors' threads wait, so a busy computer
- * can't make a monitor look idle. Thread-safe.
+ * Measures how long nothing has happened in a trial. Time counts only while all its threads wait, so a busy computer can't
+ * make a monitor look idle. Thread-safe.
  */
 final class Stillness {
     private static final Duration TICK = Duration.ofMillis(5);
@@ -20,14 +20,14 @@ final class Stillness {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Story story;
-    private final ThreadGroup monitors;
+    private final ThreadGroup group;
     private int events = -1;
     private long ticks;
     private long cpuNanosAtEvent;
 
-    Stillness(Story story, ThreadGroup monitors) {
+    Stillness(Story story, ThreadGroup group) {
         this.story = story;
-        this.monitors = monitors;
+        this.group = group;
     }
 
     /** Waits for a moment. */
@@ -64,7 +64,7 @@ final class Stillness {
     }
 
     private long[] threadIds() {
-        var threads = new Thread[2 * monitors.activeCount() + 2];
-        return Arrays.stream(threads, 0, monitors.enumerate(threads)).mapToLong(Thread::threadId).toArray();
+        var threads = new Thread[2 * group.activeCount() + 2];
+        return Arrays.stream(threads, 0, group.enumerate(threads)).mapToLong(Thread::threadId).toArray();
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** What has happened in a trial, in a few lines. The events of a short loop are told once. Thread-safe. */
+/** What has happened in a trial, in a few lines. The events of a short loop are told twice at most. Thread-safe. */
 final class Story {
     private static final int LINES_AT_EACH_END = 7;
     private static final int LONGEST_LOOP = 3;
@@ -18,7 +18,8 @@ final class Story {
     /** @param who a short word for the first column */
     synchronized void tell(String who, String what) {
         var text = line(who, what);
-        lines.reversed().stream().limit(LONGEST_LOOP).filter(line -> line.text().equals(text)).findFirst()
+        var recent = lines.reversed().stream().limit(2 * LONGEST_LOOP).filter(line -> line.text().equals(text)).toList();
+        recent.stream().findFirst().filter(last -> recent.size() > 1 || last == lines.getLast())
             .ifPresentOrElse(line -> line.times().incrementAndGet(), () -> lines.add(new Line(text, new AtomicInteger(1))));
         events++;
     }

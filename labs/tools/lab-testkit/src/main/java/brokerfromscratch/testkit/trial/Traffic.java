@@ -22,9 +22,9 @@ import org.apache.kafka.common.requests.MetadataResponse;
 
 /** Fills a trial's ledger from the requests. It sees each response before the client does, so the ledger is never behind. */
 final class Traffic implements Observer {
-    /** An idle consumer sends some of these all the time, so only the others are work in progress. */
-    private static final Set<ApiKeys> OF_WORK = EnumSet.of(ApiKeys.PRODUCE, ApiKeys.INIT_PRODUCER_ID, ApiKeys.OFFSET_COMMIT,
-        ApiKeys.FIND_COORDINATOR, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP, ApiKeys.OFFSET_FETCH, ApiKeys.LIST_OFFSETS);
+    /** An idle consumer sends these all the time, so only the others are work in progress. */
+    private static final Set<ApiKeys> ROUTINE = EnumSet.of(ApiKeys.FETCH, ApiKeys.HEARTBEAT);
+    private static final Set<ApiKeys> OF_START = EnumSet.of(ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP, ApiKeys.INIT_PRODUCER_ID);
 
     private final Ledger ledger;
     private final Story story;
@@ -59,7 +59,7 @@ final class Traffic implements Observer {
 
     @Override
     public void request(Call call) {
-        if (OF_WORK.contains(call.header().apiKey())) {
+        if (!ROUTINE.contains(call.header().apiKey())) {
             open.add(call);
         }
     }
@@ -89,7 +89,7 @@ final class Traffic implements Observer {
                     .forEach(partition -> ledger.committed(partition.partitionIndex(), partition.committedOffset()));
             default -> learnTopics(response);
         }
-        if (delayed.remove(call) || call.header().apiKey() == ApiKeys.SYNC_GROUP) {
+        if (delayed.remove(call) || OF_START.contains(call.header().apiKey())) {
             story.note();
         }
         open.remove(call);

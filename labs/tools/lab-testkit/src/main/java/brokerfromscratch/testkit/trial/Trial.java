@@ -4,6 +4,7 @@ import brokerfromscratch.testkit.faults.LinkedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -25,10 +26,11 @@ final class Trial implements AutoCloseable {
     private final Story story = new Story();
     private final Ledger ledger = new Ledger(story);
     private final Traffic traffic = new Traffic(ledger, story);
-    private final ThreadGroup threads = new ThreadGroup("monitors");
+    private final ThreadGroup threads = new ThreadGroup("trial");       // the monitors' and the broker's
     private final Stillness stillness = new Stillness(story, threads);
     private final List<MonitorThread> monitors = new CopyOnWriteArrayList<>();
-    private final LinkedCluster cluster = LinkedCluster.inThisJvm(1, 0, BROKER);
+    private final LinkedCluster cluster = CompletableFuture
+        .supplyAsync(() -> LinkedCluster.inThisJvm(1, 0, BROKER), start -> new Thread(threads, start).start()).join();
     private final TrialTopics topics = new TrialTopics(this);
     private volatile boolean hasSilentEnd;
     private volatile boolean hasStalled;
