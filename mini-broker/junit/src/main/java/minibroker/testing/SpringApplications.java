@@ -19,12 +19,24 @@ final class SpringApplications {
     static final SpringApplications ALL = new SpringApplications();
 
     private final Set<Class<?>> running = new HashSet<>();
+    private final Set<Thread> preparing = new HashSet<>();
     private final Map<ConfigurableApplicationContext, TestContext> cached = new HashMap<>();
     private final List<Runnable> clustersToClose = new ArrayList<>();
 
     private SpringApplications() {}
 
+    /**
+     * With {@code PER_CLASS}, a class uses its context before it begins. If that fails, the class neither begins nor ends, so it
+     * counts as running only until its thread reports something else.
+     */
+    synchronized void instanceIsPrepared(TestContext test) {
+        if (!running.contains(test.getTestClass())) {
+            preparing.add(Thread.currentThread());
+        }
+    }
+
     synchronized void classBegins(TestContext test) {
+        preparing.remove(Thread.currentThread());
         running.add(test.getTestClass());
     }
 
@@ -44,7 +56,8 @@ final class SpringApplications {
     }
 
     private void closeIfIdle() {
-        if (clustersToClose.isEmpty() || !running.isEmpty()) {
+        preparing.removeIf(thread -> thread == Thread.currentThread() || !thread.isAlive());
+        if (clustersToClose.isEmpty() || !running.isEmpty() || !preparing.isEmpty()) {
             return;
         }
         try {

@@ -80,7 +80,7 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
     /** With {@code PER_CLASS}, this comes first. Spring 7 also gives an outer instance the beans of its nested class. */
     @Override
     public void prepareTestInstance(TestContext test) {
-        SpringApplications.ALL.classBegins(test);
+        SpringApplications.ALL.instanceIsPrepared(test);
         clusterOf(test.getTestClass()).map(owner -> owner.forClass(test.getTestClass()))
             .filter(cluster -> !cluster.needsResolver() && hasSameOwner(test))
             .ifPresent(cluster -> ClusterExtension.redirect(test.getTestInstance(), cluster.cluster()));

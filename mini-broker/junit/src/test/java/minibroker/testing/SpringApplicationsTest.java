@@ -61,15 +61,29 @@ class SpringApplicationsTest {
         assertThat(STARTED).allMatch(application -> application.isClosed);
     }
 
+    @Test
+    @DisplayName("are closed with their cluster, although an earlier class has failed before it began")
+    void afterBrokenClass() {
+        assertThat(summaryOf(Broken.class).getContainersFailedCount()).isOne();
+        run(Own.class);
+
+        assertThat(STARTED).isNotEmpty().allMatch(application -> application.isClosed);
+    }
+
     private static void run(Class<?>... classes) {
+        var summary = summaryOf(classes);
+        assertThat(summary.getFailures()).map(TestExecutionSummary.Failure::getException).isEmpty();
+        assertThat(summary.getTestsSucceededCount()).isGreaterThanOrEqualTo(classes.length);
+    }
+
+    private static TestExecutionSummary summaryOf(Class<?>... classes) {
         var listener = new SummaryGeneratingListener();
         var request = LauncherDiscoveryRequestBuilder.request()
             .selectors(Stream.of(classes).map(DiscoverySelectors::selectClass).toList())
             .configurationParameter("junit.jupiter.execution.parallel.enabled", "false").build();
         CompletableFuture.runAsync(() -> LauncherFactory.create().execute(request, listener), run -> new Thread(run).start())
             .join();
-        assertThat(listener.getSummary().getFailures()).map(TestExecutionSummary.Failure::getException).isEmpty();
-        assertThat(listener.getSummary().getTestsSucceededCount()).isGreaterThanOrEqualTo(classes.length);
+        return listener.getSummary();
     }
 
     /** Creates the tables of a database that all applications use, and drops them at its end, as Hibernate can. */
@@ -106,6 +120,17 @@ class SpringApplicationsTest {
     }
 
     static class NoClusterAgain extends NoCluster {}
+
+    @SpringJUnitConfig(Broken.Beans.class)
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class Broken {
+        static class Beans {}
+
+        @Autowired Application missing;
+
+        @Test
+        void neverRuns() {}
+    }
 
     abstract static class Listens extends NoCluster {
         TestCluster cluster;
