@@ -178,7 +178,11 @@ public interface TestCluster extends AutoCloseable {
      */
     void repair();
 
-    /** Ends the brokers, frees their ports, and deletes their data. */
+    /**
+     * Ends the brokers, frees their ports, and deletes their data.
+     *
+     * @throws AssertionError afterwards, if a rule has never matched, and {@link #endTest} hasn't reported it
+     */
     @Override
     void close();
 }

@@ -169,10 +169,17 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
         this.closer = closer;
     }
 
+    /** Fails for an unmatched rule that no test has reported, such as one that a nested class with its own cluster has made. */
     @Override
     public void close() {
         OPEN.remove(key, this);
         withCopies().forEach(each -> each.beforeClose.forEach(Runnable::run));
-        closer.accept(() -> withCopies().map(each -> each.cluster).filter(Objects::nonNull).forEach(TestCluster::close));
+        var started = withCopies().map(each -> each.cluster).filter(Objects::nonNull).toList();
+        var missed = started.stream()
+            .flatMap(each -> BrokerLoader.<List<String>>call("faults.LinkedCluster", "endRules", each, true).stream()).toList();
+        closer.accept(() -> started.forEach(TestCluster::close));
+        if (!missed.isEmpty()) {
+            throw new AssertionError(String.join("\n", missed));
+        }
     }
 }

@@ -32,7 +32,7 @@ public final class Clusters {
 
     /** Starts one broker or three on free ports, with these settings of server.properties. */
     public static TestCluster start(int brokers, Map<String, String> settings) {
-        return start(brokers, 0, settings, chosenImage(""));
+        return checkedAtClose(start(brokers, 0, settings, chosenImage("")));
     }
 
     /** Starts a new cluster as the {@link WithCluster} on this class describes it, with its topics, users and ACLs. */
@@ -45,11 +45,16 @@ public final class Clusters {
         try {
             Stream.of(wanted.topics()).map(Clusters::withoutPlaceholder).distinct()
                 .forEach(topic -> cluster.createTopic(topic, wanted.partitions()));
-            return cluster;
+            return checkedAtClose(cluster);
         } catch (RuntimeException e) {
             cluster.close();
             throw e;
         }
+    }
+
+    /** No extension sees the end of these clusters' tests, so {@code close} is the last chance to report an unmatched rule. */
+    private static TestCluster checkedAtClose(TestCluster cluster) {
+        return BrokerLoader.call("faults.LinkedCluster", "forTests", cluster);
     }
 
     /**

@@ -42,7 +42,7 @@ class HelpersDuringFaultsTest {
     /** Any of the three can be the controller, so each of them is cut off once, and each link is cut once. */
     static Stream<Trouble> troubles() {
         var ofRequests = new Trouble("requests fail", 2, cluster -> Stream.of("Metadata", "Fetch", "ListOffsets", "CreateTopics")
-            .forEach(kind -> cluster.next(1_000, kind).loseResponse()));
+            .forEach(kind -> cluster.next(1_000, kind).loseResponse().optional()));
         var cuts = Stream.of(1, 2, 3).flatMap(id -> {
             int next = id % 3 + 1;
             int third = next % 3 + 1;

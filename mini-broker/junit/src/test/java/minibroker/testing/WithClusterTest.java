@@ -12,6 +12,7 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.utils.AppInfoParser;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
@@ -56,14 +57,25 @@ class WithClusterTest {
     }
 
     @Test
-    @DisplayName("has a stand-in for other frameworks, which names an unmatched rule once")
+    @DisplayName("has a stand-in for other frameworks, which names an unmatched rule once, and at the latest when it's closed")
     void endTest() {
         try (var cluster = Clusters.start(1, Map.of())) {
             cluster.next("Produce").loseResponse();
 
             assertThatThrownBy(cluster::endTest).isInstanceOf(AssertionError.class).hasMessageContaining("matched: Produce");
-            cluster.endTest();
+            cluster.next("Fetch").loseResponse();
+            cluster.repair();
+
+            assertThatThrownBy(cluster::close).hasMessageContaining("matched: Fetch").hasMessageNotContaining("Produce");
+            assertThatThrownBy(() -> cluster.kill(1)).hasMessage("this cluster is closed");
         }
+    }
+
+    @Test
+    @DisplayName("fails a class whose rule never matched, if that was made outside of its own tests")
+    void unmatchedRuleOfNoTest() {
+        assertThat(run(UnmatchedInTheEnd.class).getFailures()).singleElement()
+            .satisfies(failure -> assertThat(failure.getException()).hasStackTraceContaining("never matched: Produce"));
     }
 
     @Test
@@ -162,6 +174,17 @@ class WithClusterTest {
         @Test
         void optional() {
             cluster.next("Produce").loseResponse().optional();
+        }
+    }
+
+    @WithCluster
+    static class UnmatchedInTheEnd {
+        @Test
+        void passes() {}
+
+        @AfterAll
+        static void makesRule(TestCluster cluster) {
+            cluster.next("Produce").loseResponse();
         }
     }
 

@@ -53,6 +53,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private final Thread atExit = new Thread(this::end, "close a cluster");
     private final Set<Thread> breakers = new HashSet<>();           // have made faults other than rules; guarded by this
     private final RunningTests tests = new RunningTests();
+    private volatile boolean isForTests;
     private volatile boolean isClosed;
 
     private LinkedCluster(ClusterPlan plan, int port, boolean isInThisJvm, Access access) {
@@ -395,7 +396,10 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public void endTest() {
-        var missed = finishTest(true);
+        requireNone(finishTest(true));
+    }
+
+    private static void requireNone(List<String> missed) {
         if (!missed.isEmpty()) {
             throw new AssertionError(String.join("\n", missed));
         }
@@ -409,15 +413,27 @@ public final class LinkedCluster implements Cluster, TestCluster {
      * @return an explanation of each of its rules that should have matched, and never has
      */
     public synchronized List<String> finishTest(boolean isAlone) {
-        var own = rules.stream().filter(rule -> isAlone || rule.author() == Thread.currentThread()).toList();
-        var missed = own.stream().filter(Rule::isMissed).map(rule -> "a rule has never matched: " + rule.explanation()
-            + "\nCreate it before its request is sent, and await() it. If it need not match, call optional() on it.").toList();
-        own.forEach(Rule::cancel);
+        var missed = endRules(isAlone);
         tests.end();
         if (isAlone ? !breakers.isEmpty() : breakers.remove(Thread.currentThread()) && breakers.isEmpty()) {
             despiteInterrupt(this::repairBrokers);
         }
         return missed;
+    }
+
+    /** Does the same for the rules alone. */
+    public synchronized List<String> endRules(boolean isAlone) {
+        var own = rules.stream().filter(rule -> isAlone || rule.author() == Thread.currentThread()).toList();
+        var missed = own.stream().filter(Rule::isMissed).map(rule -> "a rule has never matched: " + rule.explanation()
+            + "\nCreate it before its request is sent, and await() it. If it need not match, call optional() on it.").toList();
+        own.forEach(Rule::cancel);
+        return missed;
+    }
+
+    /** Lets {@link #close} fail for a rule that has never matched. In JShell, such a rule is no mistake. */
+    public LinkedCluster forTests() {
+        isForTests = true;
+        return this;
     }
 
     private void needsRepair() {
@@ -484,6 +500,9 @@ public final class LinkedCluster implements Cluster, TestCluster {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
             // the hook runs, and finds nothing to do
+        }
+        if (isForTests) {
+            requireNone(endRules(true));
         }
     }
 
