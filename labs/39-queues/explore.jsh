@@ -37,8 +37,8 @@ var bob = worker()
 var slow = take(ann)
 finish(bob, take(bob), AcknowledgeType.ACCEPT)
 
-// bob releases whatever he gets, four times. The limit is three deliveries. Which jobs does he see?
-for (int i = 0; i < 4; i++) finish(bob, take(bob), AcknowledgeType.RELEASE);
+// bob releases whatever he gets, until three jobs have had their three deliveries. In which order do they come?
+for (int i = 0; i < 9; i++) finish(bob, take(bob), AcknowledgeType.RELEASE);
 
 // ann is done. How far does the start offset move?
 finish(ann, slow, AcknowledgeType.ACCEPT)

@@ -139,7 +139,8 @@ final class PendingShareFetch implements Purgatory.Waiting {
     private Room acquire(Partition partition, Room room) {
         try {
             var share = leader.find(request.groupId(), partition).or(() -> createOrPostpone(partition));
-            var delivery = share.isEmpty() ? Optional.<Delivery>empty() : share.get().acquire(request.memberId(), room);
+            var delivery = share.isEmpty() ? Optional.<Delivery>empty()
+                    : share.get().acquire(request.memberId(), room, session.portion.size());
             delivery.ifPresent(taken -> deliveries.put(partition, taken));
             return delivery.map(taken -> share.get().roomAfter(taken, room)).orElse(room);
         } catch (IOException e) {

@@ -40,12 +40,12 @@ final class SharePartition {
     private final SkippedRecords skipped;
     private final List<Lock> unconfirmed = new ArrayList<>();       // these never expire, because they may be taken back
     private final Set<Long> paused = new TreeSet<>();               // offsets
-    private final SuspectPortion portion = new SuspectPortion();
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
     private Span together;                                          // likewise
     private Span suspects;                                          // likewise
+    private long aloneUntilOffset;                                  // a portion of suspects before it has failed
     private int stateEpoch;
     private boolean isReading;
     private boolean hasReportedDisk;
@@ -143,15 +143,14 @@ final class SharePartition {
     private void changed() {
         var before = state == null ? List.<RecordRange>of() : state.ranges();
         state = records.state();
-        var failedAgain = before.stream().filter(range -> range.lock() != null
-                && range.deliveries() + 1 >= ShareState.FIRST_SUSPECT_DELIVERY && state.available(range.first(), range.end()) > 0)
-                .toList();
-        failedAgain.forEach(this::pause);
-        if (failedAgain.stream().mapToLong(RecordRange::size).sum() > 1) {
-            portion.failed(failedAgain.getFirst().deliveries() >= ShareState.FIRST_SUSPECT_DELIVERY, state);
+        for (var range : before) {
+            if (range.lock() != null && range.deliveries() > 1 && state.available(range.first(), range.end()) > 0) {
+                watchForPills(range);
+                pause(range);
+            }
         }
         together = state.nextTogether(options.limits());
-        findSuspects();
+        suspects = state.nextSuspects(options.limits(), paused::contains);
         var firstExpiryMs = state.locks().mapToLong(Lock::untilMs).min().orElse(Long.MAX_VALUE);
         if (firstExpiryMs < timerMs) {
             cancelTimer();
@@ -164,8 +163,12 @@ final class SharePartition {
         }
     }
 
-    private void findSuspects() {
-        suspects = state.nextSuspects(options.limits(), paused::contains, portion.size(state));
+    /** A worker that meets a poison pill fails on all of its records, or on the rest. */
+    private void watchForPills(RecordRange failed) {
+        var hasTakenOthers = failed.size() > 1 && state.available(failed.end() - 2, failed.end()) == 2;
+        if (hasTakenOthers && ShareState.isSuspect(failed.deliveries(), options.limits())) {
+            aloneUntilOffset = state.endOffset();
+        }
     }
 
     /**
@@ -177,9 +180,14 @@ final class SharePartition {
         paused.addAll(offsets);
         leader.loop().schedule(leader.random().nextInt(LONGEST_PAUSE_MS), () -> {
             offsets.forEach(paused::remove);
-            findSuspects();
+            suspects = state.nextSuspects(options.limits(), paused::contains);
             leader.wakeSoon(partition);
         });
+    }
+
+    /** Returns true while suspects come alone, because a portion of them has failed. */
+    boolean mayHavePills() {
+        return state != null && state.startOffset() < aloneUntilOffset;
     }
 
     // ---- delivering ----
@@ -199,7 +207,7 @@ final class SharePartition {
      * Locks records for a member. The caller must {@link #confirm} the result before it sends it. Suspects wait until no
      * other records are available, and for a response that has nothing else.
      */
-    Optional<Delivery> acquire(String memberId, Room room) throws IOException {
+    Optional<Delivery> acquire(String memberId, Room room, int portion) throws IOException {
         if (!prepare()) {
             return Optional.empty();
         }
@@ -212,7 +220,8 @@ final class SharePartition {
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? suspects : together;
+        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? suspects.atMost(mayHavePills() ? 1 : portion)
+                : together;
         var delivery = next.hasOffsetBefore(upToOffset) ? acquire(newLock(memberId), next, room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
@@ -280,7 +289,6 @@ final class SharePartition {
             then.accept(Errors.INVALID_RECORD_STATE);
         } else {
             all.forEach(this::reportSkipped);
-            portion.acknowledged(all, state);
             changed();
             writer.store(PATIENCE_MS, then);
         }
@@ -322,9 +330,6 @@ final class SharePartition {
             var before = state;
             followSettings();                                       // a raised delivery limit must save these records
             reportFailed(state, range -> range.lock() != null && ended.test(range.lock()));
-            if (state.locks().anyMatch(ended)) {
-                portion.workerLost();
-            }
             records.release(ended);
             changed();
             storeIfNot(before);

@@ -27,6 +27,7 @@ public final class ShareSessions {
         final Set<Partition> partitions = new LinkedHashSet<>();
         /** The next response lists these even without records: they are new in the session, or had an error. */
         final Set<Partition> toList = new LinkedHashSet<>();
+        final SuspectPortion portion = new SuspectPortion();
         private final String connectionId;
         private int expectedEpoch;
 

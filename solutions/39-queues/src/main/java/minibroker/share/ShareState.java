@@ -24,12 +24,15 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     public static final long NO_OFFSET = -1;
     /** No log becomes this long, and a window can be added to it. */
     static final long MAX_OFFSET = Long.MAX_VALUE / 2;
-    static final int FIRST_SUSPECT_DELIVERY = 3;
 
     /** The offsets from {@code first} to before {@code end}. */
     record Span(long first, long end) {
         boolean hasOffsetBefore(long offset) {
             return first < Math.min(end, offset);
+        }
+
+        Span atMost(int offsets) {
+            return new Span(first, Math.min(end, first + offsets));
         }
     }
 
@@ -103,22 +106,22 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
         return new Span(first, end);
     }
 
-    /** Returns up to {@code portion} offsets from the first suspect that isn't paused. A last delivery comes alone. */
-    Span nextSuspects(ShareLimits limits, LongPredicate isPaused, int portion) {
+    /** Returns the offsets from the first suspect that isn't paused. A last delivery comes alone. */
+    Span nextSuspects(ShareLimits limits, LongPredicate isPaused) {
         var suspects = ranges.stream().filter(range -> isWaitingSuspect(range, limits)).toList();
         var first = suspects.stream().flatMapToLong(range -> LongStream.range(range.first(), range.end()))
                 .filter(isPaused.negate()).findFirst().orElse(MAX_OFFSET);
         var end = suspects.stream().filter(range -> range.end() > first && range.deliveries() + 1 >= limits.deliveries())
                 .mapToLong(alone -> Math.max(alone.first(), first + 1)).findFirst().orElse(MAX_OFFSET);
-        return new Span(first, Math.min(end, Math.min(first + portion, startOffset + limits.window())));
+        return new Span(first, Math.min(end, startOffset + limits.window()));
     }
 
     /**
-     * Returns true from the third delivery on, and for the last one. Such a record may crash each worker (a poison pill), and
-     * would use up the deliveries of others. From the second delivery, a short outage would cost too much.
+     * Returns true from the third delivery on, and from the second if the limit is below five. Such a record may crash each
+     * worker (a poison pill), and would use up the deliveries of others.
      */
     static boolean isSuspect(int delivery, ShareLimits limits) {
-        return delivery >= Math.min(FIRST_SUSPECT_DELIVERY, limits.deliveries());
+        return delivery >= Math.min(limits.deliveries() < 5 ? 2 : 3, limits.deliveries());
     }
 
     private static boolean isWaitingSuspect(RecordRange range, ShareLimits limits) {

@@ -101,9 +101,9 @@ class InFlightRecordsTest {
         assertThat(records.state().nextTogether(LIMITS)).isEqualTo(new Span(0, 2));
         records.acquire(ANN, 0, 2, 2);
         assertThat(records.state().nextTogether(LIMITS)).isEqualTo(new Span(4, LIMITS.window()));
-        assertThat(records.state().nextSuspects(LIMITS, _ -> false, 1)).isEqualTo(new Span(2, 3));
-        assertThat(records.state().nextSuspects(LIMITS, offset -> offset == 2, 1)).isEqualTo(new Span(3, 4));
-        assertThat(records.state().nextSuspects(LIMITS, _ -> true, 1).hasOffsetBefore(Long.MAX_VALUE)).isFalse();
+        assertThat(records.state().nextSuspects(LIMITS, _ -> false).atMost(1)).isEqualTo(new Span(2, 3));
+        assertThat(records.state().nextSuspects(LIMITS, offset -> offset == 2).atMost(1)).isEqualTo(new Span(3, 4));
+        assertThat(records.state().nextSuspects(LIMITS, _ -> true).atMost(1).hasOffsetBefore(Long.MAX_VALUE)).isFalse();
     }
 
     @Test
@@ -113,9 +113,9 @@ class InFlightRecordsTest {
         var state = new ShareState(0, List.of(new RecordRange(0, 6, RecordState.AVAILABLE, 2, null),
                 new RecordRange(6, 9, RecordState.AVAILABLE, 4, null)));
 
-        assertThat(state.nextSuspects(limits, _ -> false, 4)).isEqualTo(new Span(0, 4));
-        assertThat(state.nextSuspects(limits, _ -> false, 50)).isEqualTo(new Span(0, 6));
-        assertThat(state.nextSuspects(limits, offset -> offset < 6, 50)).isEqualTo(new Span(6, 7));
+        assertThat(state.nextSuspects(limits, _ -> false).atMost(4)).isEqualTo(new Span(0, 4));
+        assertThat(state.nextSuspects(limits, _ -> false).atMost(50)).isEqualTo(new Span(0, 6));
+        assertThat(state.nextSuspects(limits, offset -> offset < 6).atMost(50)).isEqualTo(new Span(6, 7));
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A job of a share group")
 class FailingJobsCheck {
+    private final int[] sessionEpochs = new int[2];                 // by partition, because each has another leader
     private SimulatedQueue queue;
 
     @Test
@@ -50,17 +51,14 @@ class FailingJobsCheck {
     }
 
     @Test
-    @DisplayName("comes with the other failed jobs if a worker has shown that it judges each job")
-    void judgedSingly() {
-        begin(5);
-        failTwice(10);
-        IntStream.range(0, 4).forEach(this::acceptAlone);
-        assertThat(fetch(0, 0)).containsExactly("4x3", "5x3");
+    @DisplayName("is kept apart from its second delivery if the limit is low")
+    void lowLimit() {
+        begin(4);
+        queue.write(0, 2);
+        assertThat(fetch(0, 3_000)).containsExactly("0x1", "1x1");
+        release(0, 1);
 
-        queue.askOnce(queue.leader(0), queue.requests(0).acknowledge("member", 1,
-                List.of(ShareRequests.batch(4, 4, AcknowledgeType.RELEASE), ShareRequests.batch(5, 5, AcknowledgeType.ACCEPT))));
-
-        assertThat(fetch(0, 0)).containsExactly("6x3", "7x3", "8x3", "9x3");
+        assertThat(fetch(0, 0)).containsExactly("0x2");
     }
 
     @Test
@@ -98,7 +96,8 @@ class FailingJobsCheck {
     }
 
     private List<String> fetch(int partition, int maxWaitMs) {
-        var request = queue.requests(partition).fetch("member", 0, 10, List.of()).setMaxWaitMs(maxWaitMs);
+        var request = queue.requests(partition).fetch("member", sessionEpochs[partition]++, 10, List.of())
+                .setMaxWaitMs(maxWaitMs);
         return ShareRequests.acquired(queue.askOnce(queue.leader(partition), request));
     }
 
@@ -107,7 +106,7 @@ class FailingJobsCheck {
     }
 
     private void acknowledge(int partition, long first, long last, AcknowledgeType type) {
-        queue.askOnce(queue.leader(partition),
-                queue.requests(partition).acknowledge("member", 1, List.of(ShareRequests.batch(first, last, type))));
+        queue.askOnce(queue.leader(partition), queue.requests(partition)
+                .acknowledge("member", sessionEpochs[partition]++, List.of(ShareRequests.batch(first, last, type))));
     }
 }
