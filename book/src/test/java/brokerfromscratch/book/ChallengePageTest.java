@@ -27,6 +27,8 @@ import org.openqa.selenium.WebElement;
 class ChallengePageTest {
     private static final Path SITE = Path.of(System.getProperty("book.root"), "book/target/site").toAbsolutePath().normalize();
     private static final String SHOWN = ".challenge:not([hidden]) ";
+    private static final String ASKING_ENGINE =
+        "window.asked = []; window.playgroundEngine = text => new Promise(answer => asked.push({text, answer}))";
 
     @TempDir
     private static Path profile;
@@ -129,19 +131,20 @@ class ChallengePageTest {
 
     @Test
     @DisplayName("is still the reader's own after a reload, so the win that follows is saved")
-    void reload() {
-        open("playground.html", "body");
+    void reload(@TempDir Path copy) throws IOException {
+        Files.writeString(copyWithoutBrokers(copy).resolveSibling("engine.js"), ASKING_ENGINE);    // it survives the reload
+        browser.open(copy.resolve("playground.html"), "body");
         browser.run("localStorage.removeItem('playground-won-one-kill'); location.hash = 'challenge=one-kill&moves=kill-2'");
         await(".sentence", "kill");
         press(".main");
         await(".sentence", "The producer sends");
 
         browser.run("window.isOld = true; location.reload()");
-        Browser.eventually(() -> assertThat(browser.run("return window.isOld")).isNull());
-        browser.awaitText(SHOWN + ".prompt", "Time stands still");
+        Browser.eventually(() -> assertThat(browser.run("return !window.isOld && document.readyState")).isEqualTo("complete"));
+        await(".prompt", "Time stands still");
         press(".skip-ahead");
 
-        browser.awaitText(SHOWN + ".outcome", "You did it");
+        await(".outcome", "You did it");
         assertThat(browser.run("return localStorage.getItem('playground-won-one-kill')")).isEqualTo("yes");
     }
 
@@ -240,7 +243,7 @@ class ChallengePageTest {
 
     private static List<WebElement> open(String page, String selector) {
         var found = browser.open(SITE.resolve(page), selector);
-        browser.run("window.asked = []; window.playgroundEngine = text => new Promise(answer => asked.push({text, answer}))");
+        browser.run(ASKING_ENGINE);
         return found;
     }
 
