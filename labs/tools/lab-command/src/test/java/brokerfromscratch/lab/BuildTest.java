@@ -120,6 +120,15 @@ class BuildTest {
         assertThat(said).contains("[ERROR] a slip", "without your mavenrc").doesNotContain("Install Maven");
     }
 
+    @ParameterizedTest
+    @CsvSource({"passed, false", "failed with message:, true"})
+    @DisplayName("blames a mavenrc file only if the pom has rejected the Java")
+    void enforcer(String result, boolean isBlamed) throws Exception {
+        var said = build("a slip\n[INFO] Rule 0: org.apache.maven.enforcer.rules.version.RequireJavaVersion " + result);
+
+        assertThat(said.contains("mavenrc")).as(said).isEqualTo(isBlamed);
+    }
+
     private Path file(String name, int day) throws IOException {
         Files.createDirectories(folder.resolve(name).getParent());
         return Files.setLastModifiedTime(Files.writeString(folder.resolve(name), "x"), FileTime.from(day, TimeUnit.DAYS));

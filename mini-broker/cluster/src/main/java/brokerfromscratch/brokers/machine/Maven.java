@@ -94,7 +94,7 @@ public record Maven(Path root, String job) {
      * rejects the option in {@code .mvn/jvm.config}, and Maven's script rejects one that was removed.
      */
     private static boolean hasWrongJava(String output) {
-        return hasAny(output, "RequireJavaVersion", "Unrecognized option: --enable-native-access",
+        return hasAny(output, "RequireJavaVersion failed", "Unrecognized option: --enable-native-access",
             "JAVA_HOME environment variable is not defined");
     }
 
