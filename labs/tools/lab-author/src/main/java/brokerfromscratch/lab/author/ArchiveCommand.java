@@ -7,8 +7,9 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.main.AuthorTool;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.ExerciseLibraries;
+import brokerfromscratch.lab.main.AuthorTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ public final class ArchiveCommand implements AuthorTool {
         if (spring) {
             terminal.say("== Adding Spring");
             Course.of(copy).exercises().forEach(lab -> lab.libraries().require());
+            Files.createFile(ExerciseLibraries.markOfSpringArchive(copy));
         }
         terminal.say("== Packing");
         CourseZip.write(copy.root(), zip);

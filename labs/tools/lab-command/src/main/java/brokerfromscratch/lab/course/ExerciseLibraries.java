@@ -16,6 +16,11 @@ import java.util.List;
  * gets them.
  */
 public record ExerciseLibraries(Repository repository, Path home) {
+    /** Only an archive that was made for Spring has this file. The jars are no such sign: anybody may have tried the lab. */
+    public static Path markOfSpringArchive(Repository repository) {
+        return repository.root().resolve("target/lab/spring-edition.stamp");
+    }
+
     public boolean areNeeded() {
         return Files.exists(pom());
     }

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.pages;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.ExerciseLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,10 +37,16 @@ public final class SlidesCommand extends ReadCommand implements Callable<Integer
             terminal.say(decks.isEmpty() ? "There are no slides yet." : "The slides:");
             decks.forEach(deck -> terminal.say("  %s slides %s", OperatingSystem.labCommand(), deck));
         } else {
-            var deck = chosen(typed, decks, "deck");
+            var deck = inEdition(chosen(typed, decks, "deck"), decks, Repository.ofThisCommand());
             read(Publication.SLIDES, deck + (solutions && !workshops.contains(deck) ? "-solutions.html" : ".html"), false);
         }
         return 0;
+    }
+
+    /** An archive that was made for Spring shows a deck's Spring edition, if it has one. */
+    static String inEdition(String deck, List<String> decks, Repository repository) {
+        var inSpring = deck + "-spring";
+        return decks.contains(inSpring) && Files.exists(ExerciseLibraries.markOfSpringArchive(repository)) ? inSpring : deck;
     }
 
     /** Returns the names of the chapters' decks, and then those of the workshops. */

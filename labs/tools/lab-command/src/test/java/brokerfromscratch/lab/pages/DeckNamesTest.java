@@ -2,6 +2,8 @@ package brokerfromscratch.lab.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.ExerciseLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("lab slides")
 class DeckNamesTest {
@@ -42,6 +45,20 @@ class DeckNamesTest {
     void namedInPages() throws IOException {
         assertThat(namesInPages(ROOT)).isNotEmpty()
             .allSatisfy(name -> assertThat(opened(name)).matches(name.matches("\\d\\d") ? name + "-.+" : name));
+    }
+
+    @Test
+    @DisplayName("opens a day's Spring edition only in an archive that was made for Spring")
+    void edition(@TempDir Path root) throws IOException {
+        var repository = new Repository(root);
+        assertThat(SlidesCommand.inEdition("first-service", decks, repository)).isEqualTo("first-service");
+
+        var mark = ExerciseLibraries.markOfSpringArchive(repository);
+        Files.createDirectories(mark.getParent());
+        Files.createFile(mark);
+
+        assertThat(SlidesCommand.inEdition("first-service", decks, repository)).isEqualTo("first-service-spring");
+        assertThat(SlidesCommand.inEdition("operations", decks, repository)).isEqualTo("operations");
     }
 
     private static String opened(String typed) {
