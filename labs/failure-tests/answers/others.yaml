@@ -98,6 +98,19 @@
         cluster.awaitNoLag("monitors");
     }
   message: is committed, but it was never processed
+- seen: misspells the error
+  step: 1
+  test: cluster.next("OffsetCommit").failWith("REBALANCING");
+  message: fails before it starts a RunningMonitor
+- seen: uses an error that no monitor has to survive
+  step: 1
+  test: |
+    topics.send(0, "c1=-18");
+    cluster.next("OffsetCommit").failWith("GROUP_AUTHORIZATION_FAILED");
+    try (var monitor = new RunningMonitor(version, cluster)) {
+        monitor.runUntil(() -> topics.committed("monitors", 0) == 1);
+    }
+  message: Even a correct monitor doesn't get past this fault
 
 # ---- right tests ----
 - seen: expels the member, and sleeps
@@ -193,6 +206,12 @@
             consumer.commitSync(Map.of(partition, new OffsetAndMetadata(consumer.position(partition))));
         } catch (RebalanceInProgressException e) { }
   message: it was never processed
+- seen: commits the positions of all partitions in the loop, without waiting
+  step: 3
+  edits:
+    - replace: process(partition, records.records(partition));
+      with: process(partition, records.records(partition)); consumer.commitAsync();
+  message: is committed without that
 
 # ---- right fixes ----
 - seen: leaves a failed commit to the next one
@@ -211,7 +230,7 @@
   step: 2
   edits:
     - replace: deadLetters.add(e);
-      with: while (true) { try { deadLetters.add(e); break; } catch (ExecutionException again) { Thread.sleep(1_000); } }
+      with: while (true) { try { deadLetters.add(e); break; } catch (ExecutionException again) { TimeUnit.SECONDS.sleep(5); } }
     - replace: deadLetters.add(record, e);
       with: try { deadLetters.add(record, e); } catch (ExecutionException again) { consumer.seek(partition, record.offset()); return; }
 - seen: keeps the commit in the loop, and catches its exceptions there

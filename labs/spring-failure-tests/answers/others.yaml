@@ -78,6 +78,16 @@
   step: 3
   edits: [{replace: "throw e;", with: "template.send(\"readings-dlt\", record.key(), record.value()).join(); ack.acknowledge();"}]
   message: flaky=-17 has become a dead letter
+- seen: tries twice more by itself, and then skips the reading
+  step: 3
+  edits:
+    - replace: throw e;
+      with: |
+        for (var i = 0; i < 2; i++) {
+            try { work.process(record.key(), Integer.parseInt(record.value())); ack.acknowledge(); return; }
+            catch (SocketTimeoutException again) { }
+        }
+  message: slow=-15 is committed without that
 
 # ---- right fixes ----
 - seen: restarts the container
@@ -91,6 +101,8 @@
                 org.springframework.kafka.listener.ConcurrentMessageListenerContainer<Object, Object>> restarts() {
             return container -> container.getContainerProperties().setRestartAfterAuthExceptions(true);
         }
-- seen: asks for the reading again with nack
+- seen: asks for the reading again with nack, and pauses as long as it would at work
   step: 3
-  edits: [{replace: "throw e;", with: "ack.nack(java.time.Duration.ofMillis(100));"}]
+  edits:
+    - {replace: "throw e;", with: "ack.nack(java.time.Duration.ofSeconds(10));"}
+    - {replace: "new FixedBackOff(10, 2)", with: "new FixedBackOff(10_000, 2)"}

@@ -28,7 +28,7 @@ final class Monitors {
     private static final List<Situation> SITUATIONS = List.of(Situation.ordinary(),
         Situation.rejectedCommits("REBALANCE_IN_PROGRESS"), Situation.rejectedCommits("ILLEGAL_GENERATION"),
         Situation.commitTimesOut(), Situation.refusedDeadLetter("c2=sensor error"), Situation.refusedDeadLetter("broken=-17"),
-        Situation.stopDuringCommit());
+        Situation.slowServiceInBothPartitions(), Situation.stopDuringCommit());
 
     private interface Constructor<M> {
         M create(Properties settings, DeadLetters deadLetters, Duration firstPause, Work work);

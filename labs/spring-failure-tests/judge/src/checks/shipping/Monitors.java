@@ -1,16 +1,24 @@
 package shipping;
 
+import static java.util.Objects.requireNonNullElse;
+
 import brokerfromscratch.testkit.trial.ClientSettings;
 import brokerfromscratch.testkit.trial.Contestant;
 import brokerfromscratch.testkit.trial.FixJudge;
 import brokerfromscratch.testkit.trial.Situation;
+import brokerfromscratch.testkit.trial.Sleeps;
 import brokerfromscratch.testkit.trial.TestJudge;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BiFunction;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.util.backoff.BackOff;
 
 /** The listeners of this edition, and the situations that a fixed one must survive. */
 final class Monitors {
@@ -40,7 +48,7 @@ final class Monitors {
     private static Contestant of(String name, Class<?> listener) {
         return new Contestant(name, (clients, work) -> {
             var application = new Application(listener, properties(clients), work::process);
-            application.containers().forEach(Monitors::shortenPause);
+            application.containers().forEach(Monitors::shortenPauses);
             application.start();
             var stopped = new CountDownLatch(1);
             return new Contestant.Controls(() -> {
@@ -52,10 +60,31 @@ final class Monitors {
     }
 
     /** Ten seconds are a good choice at work, but too long for a verdict. */
-    private static void shortenPause(MessageListenerContainer container) {
+    private static void shortenPauses(MessageListenerContainer container) {
         if (container.getContainerProperties().getAuthExceptionRetryInterval() != null) {
             container.getContainerProperties().setAuthExceptionRetryInterval(Duration.ofMillis(10));
         }
+        if (container instanceof AbstractMessageListenerContainer<?, ?> known
+                && known.getCommonErrorHandler() instanceof DefaultErrorHandler handler) {
+            shortenBackOff(handler);
+        }
+    }
+
+    /** Reads two fields, because the handler has no getters for them. */
+    @SuppressWarnings("unchecked")
+    private static void shortenBackOff(DefaultErrorHandler handler) {
+        var fields = new DirectFieldAccessor(handler);
+        var usual = (BackOff) fields.getPropertyValue("failureTracker.backOff");
+        var special = (BiFunction<Object, Exception, BackOff>) fields.getPropertyValue("userBackOffFunction");
+        handler.setBackOffFunction((record, failure) -> shortened(requireNonNullElse(special.apply(record, failure), usual)));
+    }
+
+    /** Keeps the number of attempts, because {@code STOP} is negative. */
+    private static BackOff shortened(BackOff backOff) {
+        return () -> {
+            var pauses = backOff.start();
+            return () -> Sleeps.shortened(pauses.nextBackOff());
+        };
     }
 
     /** Takes only the pauses and timeouts, and leaves all else to the listener's own properties. */

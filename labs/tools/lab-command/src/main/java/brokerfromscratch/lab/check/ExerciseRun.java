@@ -23,10 +23,10 @@ import java.util.stream.Stream;
  * @param jars  Spring, in that edition
  */
 public record ExerciseRun(List<String> given, List<String> jars) implements Judge {
-    /** One check starts up to seven brokers. */
+    /** One check starts up to eight brokers. */
     private static final int USUAL_LIMITS = 6;
-    private static final String SLEEP = "Thread.sleep(";
-    private static final String SHORT_SLEEP = "brokerfromscratch.testkit.trial.Sleeps.sleep(";
+    private static final String SLEEPS = "brokerfromscratch.testkit.trial.Sleeps";
+    private static final String IN_PARENTHESES = "\\((?:[^()]|\\([^()]*\\))*+\\)";
 
     @Override
     public long limitMs(long usualMs) {
@@ -52,14 +52,21 @@ public record ExerciseRun(List<String> given, List<String> jars) implements Judg
         var theirs = javaFiles(sources).filter(file -> !ours.containsKey(file.getFileName())).toList();
         var readable = theirs.stream().filter(SourceLimits::isSmallEnough).toList();
         var texts = renamed(shipped);
-        readable.stream().filter(file -> text(file).contains(SLEEP))
-            .forEach(file -> texts.put(file, text(file).replace("java.lang." + SLEEP, SLEEP).replace(SLEEP, SHORT_SLEEP)));
+        readable.stream().filter(file -> !withShortPauses(text(file)).equals(text(file)))
+            .forEach(file -> texts.put(file, withShortPauses(text(file))));
         var problem = session.compileExercise(Stream.concat(theirs.stream(), ours.values().stream()).toList(), texts, request,
             classes);
         if (problem.isEmpty()) {
             listChanged(readable, sources, shipped, classes.folder());
         }
         return problem;
+    }
+
+    /** Replaces {@code Thread.sleep}, a {@code TimeUnit}'s {@code sleep}, and the pause of Spring's {@code nack}. */
+    private static String withShortPauses(String source) {
+        return source.replaceAll("(?<![\\w.])(java\\.lang\\.)?Thread\\.sleep\\(", SLEEPS + ".sleep(")
+            .replaceAll("(?<![\\w.])([\\w.]*(?:SECONDS|MINUTES))\\.sleep\\(", SLEEPS + ".sleep($1, ")
+            .replaceAll("\\.nack\\(((?:[^(),]|" + IN_PARENTHESES + ")++)\\)", ".nack(" + SLEEPS + ".shortened($1))");
     }
 
     private static Map<Path, String> renamed(Path shipped) {

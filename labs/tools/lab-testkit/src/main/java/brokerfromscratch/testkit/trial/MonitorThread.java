@@ -4,19 +4,23 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/** One start of a monitor. Its work always fails for the container {@code broken}, and twice for {@code flaky}. */
+/**
+ * One start of a monitor. Its work always fails for the container {@code broken}. It times out twice for {@code flaky}, and for
+ * {@code slow} more often than a monitor tries by itself.
+ */
 final class MonitorThread {
     /** The command {@code lab} doesn't use a process again that has a thread with this name. */
     private static final String NAME = "monitor on trial";
-    private static final int FLAKY_FAILURES = 2;
+    private static final Map<String, Integer> TIMEOUTS = Map.of("flaky", 2, "slow", 11);
 
     private final Trial trial;
     private final List<String> processed = new CopyOnWriteArrayList<>();
-    private final AtomicInteger flakyAttempts = new AtomicInteger();
+    private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
     private final CompletableFuture<Contestant.Controls> controls = new CompletableFuture<>();
     private final Thread thread;
     private volatile Throwable crash;
@@ -57,8 +61,8 @@ final class MonitorThread {
             trial.story().tell("fault", "the work fails for broken=" + celsius);
             throw new IOException("the alarm service does not respond");
         }
-        if (container.equals("flaky") && flakyAttempts.incrementAndGet() <= FLAKY_FAILURES) {
-            trial.story().tell("fault", "the work times out for flaky=" + celsius);
+        if (attempts.merge(container, 1, Integer::sum) <= TIMEOUTS.getOrDefault(container, 0)) {
+            trial.story().tell("fault", "the work times out for " + container + "=" + celsius);
             throw new SocketTimeoutException("the alarm service is slow");
         }
         processed.add(container);

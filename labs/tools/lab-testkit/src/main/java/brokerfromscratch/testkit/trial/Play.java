@@ -20,8 +20,10 @@ record Play(Trial trial, String heading) {
         }
         if (!holds) {
             var left = trial.ledger().uncommitted();
-            throw failure("the monitor goes on", "it does nothing for " + FixJudge.PATIENCE.toSeconds() + " seconds"
-                + (left.isEmpty() ? "" : ", and hasn't committed " + left.getFirst()), null);
+            var got = "it does nothing for " + FixJudge.PATIENCE.toSeconds() + " seconds"
+                + (left.isEmpty() ? "" : ", and hasn't committed " + left.getFirst());
+            throw Verdicts.failure(trial.told(heading), "the monitor goes on", got,
+                "If it only pauses, that may be right at work, but our tests need a shorter pause.", null);
         }
     }
 

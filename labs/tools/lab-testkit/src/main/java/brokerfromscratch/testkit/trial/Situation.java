@@ -93,9 +93,23 @@ public final class Situation {
         });
     }
 
+    /** A reading that times out again and again may become a dead letter, but it must not be skipped. */
     public static Situation slowService() {
-        return new Situation("the work times out twice", play -> {
-            play.trial().topics().send(0, "c1=-18", "flaky=-17", "c3=-16");
+        return new Situation("the work times out", play -> {
+            var trial = play.trial();
+            trial.topics().send(0, "c1=-18", "flaky=-17", "c3=-16");
+            var monitor = trial.start();
+            play.finish(monitor);
+            trial.topics().send(0, "slow=-15", "c5=-14");
+            play.runUntil(monitor, trial.ledger()::isClosed);
+        });
+    }
+
+    /** Whichever partition comes second, its work isn't done when a commit after the first one reaches the broker. */
+    public static Situation slowServiceInBothPartitions() {
+        return new Situation("the work times out in both partitions of one poll", play -> {
+            play.trial().topics().send(0, "flaky=-18");
+            play.trial().topics().send(1, "flaky=-17");
             play.finish(play.trial().start());
         });
     }

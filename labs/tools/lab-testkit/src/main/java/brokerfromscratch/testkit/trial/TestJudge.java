@@ -85,6 +85,13 @@ public record TestJudge(Enum<?> version, Contestant shipped, List<Contestant> co
             return "A rule can only hit a request that comes after it. Here, a monitor does all that it can before your next "
                 + "line runs, so create the rule before the start or the reading that leads to its request.";
         }
+        if (!result.hasMonitor()) {
+            return "Your test fails before it starts a RunningMonitor. It gets the same version in every run.";
+        }
+        if (result.showsBug()) {
+            return "Even a correct monitor doesn't get past this fault, so it can't show the bug. Choose one that the clients "
+                + "expect, and that goes away by itself.";
+        }
         return "This monitor keeps the promise. Test only that, and not one way to keep it: a monitor may repeat a reading, and "
             + "may either stop or retry when a dead letter is refused. Your test gets the same version in every run.";
     }

@@ -34,8 +34,9 @@ final class Verdicts {
     /** Returns an assertion's message, or the name of another exception and of its cause. */
     static String inOneLine(Throwable failure) {
         if (!(failure instanceof AssertionError)) {
+            var length = failure instanceof IllegalArgumentException ? LONGEST_LINE : LONGEST_LINE / 3;     // it names what fits
             return failure.getClass().getSimpleName() + (failure.getCause() != null ? " after " + inOneLine(failure.getCause())
-                : failure.getMessage() == null ? "" : ": " + shortened(failure.getMessage(), LONGEST_LINE / 3));
+                : failure.getMessage() == null ? "" : ": " + shortened(failure.getMessage(), length));
         }
         return shortened(String.valueOf(failure.getMessage()).replaceFirst("(?s)\\. It has seen.*", ""), LONGEST_LINE);
     }
