@@ -14,7 +14,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +75,9 @@ class LaterLabTest {
 
     private static Course courseWithLab90(Repository clone) throws IOException {
         try (var table = Course.class.getResourceAsStream("course.yaml")) {
-            var more = new ByteArrayInputStream(PART.getBytes(StandardCharsets.UTF_8));
-            return Course.of(clone, new SequenceInputStream(table, more));
+            var text = new String(table.readAllBytes(), StandardCharsets.UTF_8)
+                .replace("\nexercises:", "\n" + PART + "exercises:");
+            return Course.of(clone, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
         }
     }
 }
