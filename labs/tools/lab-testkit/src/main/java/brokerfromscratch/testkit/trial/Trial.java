@@ -91,8 +91,15 @@ final class Trial implements AutoCloseable {
     /** True if a monitor has lost a reading, or has ended or stalled although no dead letter was refused. */
     boolean hasBrokenPromise() {
         var hasEnded = hasSilentEnd || hasStalled || monitors.stream().anyMatch(MonitorThread::hasCrashed);
-        return !ledger.committedTooEarly().isEmpty() && (traffic.faults() > 0 || !ledger.lost().isEmpty())
-            || hasEnded && !ledger.hasRefusedDeadLetter();
+        var hasEndedWithoutReason = hasEnded && !ledger.hasRefusedDeadLetter();
+        return hasCommittedTooEarly() || hasEndedWithoutReason;
+    }
+
+    private boolean hasCommittedTooEarly() {
+        if (ledger.committedTooEarly().isEmpty()) {
+            return false;
+        }
+        return traffic.faults() > 0 || !ledger.lost().isEmpty();
     }
 
     /** Waits until the monitors have done all that they can. */
@@ -106,9 +113,12 @@ final class Trial implements AutoCloseable {
     }
 
     private boolean isSettled() {
-        return monitors.stream().allMatch(MonitorThread::hasEnded) || ledger.isClosed()
-            || traffic.hasDelayedRequest() && ledger.uncommitted().isEmpty()
+        return monitors.stream().allMatch(MonitorThread::hasEnded) || ledger.isClosed() || waitsOnlyForDelayedRequest()
             || stillness.hasLasted(patience.multipliedBy(traffic.hasOpenRequest() ? WHILE_OPEN : 1));
+    }
+
+    private boolean waitsOnlyForDelayedRequest() {
+        return traffic.hasDelayedRequest() && ledger.uncommitted().isEmpty();
     }
 
     /** Returns false if the condition is false, and nothing will happen any more. */
