@@ -97,15 +97,12 @@ final class KeptBatches {
     private long read(Visitor visitor) throws IOException {
         var skippedBytes = 0L;
         for (var path : files) {
-            var file = DirectoryStorage.openReadOnly(path);
-            try {
+            try (var file = DirectoryStorage.openReadOnly(path)) {
                 var batches = new SoundBatches(file, SegmentNames.baseOffsetOf(path.getFileName().toString()).orElseThrow());
                 while (batches.next()) {
                     visitor.visit(batches.header(), batches.bytes());
                 }
                 skippedBytes += batches.skippedBytes();
-            } finally {
-                file.release();
             }
         }
         return skippedBytes;

@@ -98,12 +98,12 @@ final class ChannelFile implements StorageFile {
             throw new IllegalStateException("broken invariant: " + name + " was released " + -left + " time(s) too often");
         }
         if (left == 0) {
-            close();
+            closeChannel();
         }
     }
 
     /** Closes the file, also if it still has owners. */
-    void close() {
+    void closeChannel() {
         whenClosed.accept(this);
         try {
             channel.close();

@@ -88,7 +88,7 @@ public final class DirectoryStorage implements Storage {
         var file = new ChannelFile(name, openChannel(name), openFiles::remove);
         openFiles.add(file);
         if (abandoned) {
-            file.close();                  // another thread has called abandon just now, and may have missed this file
+            file.closeChannel();           // another thread has called abandon just now, and may have missed this file
         }
         return file;
     }
@@ -182,7 +182,7 @@ public final class DirectoryStorage implements Storage {
     @Override
     public void abandon() {
         abandoned = true;
-        openFiles.forEach(ChannelFile::close);
+        openFiles.forEach(ChannelFile::closeChannel);
     }
 
     @Override

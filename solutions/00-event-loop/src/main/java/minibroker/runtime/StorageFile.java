@@ -18,7 +18,7 @@ import java.nio.channels.WritableByteChannel;
  * <p>Called on the loop's thread; {@link #force} and {@link #release} also on the worker's, and so are {@link #read}
  * and, of a file that only the worker uses, {@link #append}.
  */
-public interface StorageFile {
+public interface StorageFile extends AutoCloseable {
     String name();
 
     /** The current size in bytes. */
@@ -54,4 +54,10 @@ public interface StorageFile {
 
     /** Removes a reference; removing the last one closes the file. */
     void release();
+
+    /** Calls {@link #release}, so that a try-with-resources statement can hold a reference. */
+    @Override
+    default void close() {
+        release();
+    }
 }

@@ -27,13 +27,10 @@ public final class AtomicFile {
         if (!storage.exists(name)) {
             return Optional.empty();
         }
-        var file = storage.open(name);
-        try {
+        try (var file = storage.open(name)) {
             var bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
             file.read(bytes, 0);
             return Optional.of(StandardCharsets.UTF_8.decode(bytes.flip()).toString());
-        } finally {
-            file.release();
         }
     }
 
@@ -46,15 +43,12 @@ public final class AtomicFile {
 
     /** The first half of {@link #replace}: writes the text to a file called {@code anyName}, and forces it if asked to. */
     void write(String anyName, boolean force, String text) throws IOException {
-        var file = storage.open(anyName);
-        try {
+        try (var file = storage.open(anyName)) {
             file.truncate(0);
             file.append(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
             if (force) {
                 file.force();
             }
-        } finally {
-            file.release();
         }
     }
 

@@ -102,11 +102,8 @@ record PartitionDirectory(Storage storage, String name) {
     /** Makes the id survive a power loss. The caller forces the names in the directory. */
     void forceId() throws IOException {
         if (isOurs()) {
-            var file = storage.open(metadata().name());
-            try {
+            try (var file = storage.open(metadata().name())) {
                 file.force();
-            } finally {
-                file.release();
             }
         }
     }
@@ -114,13 +111,8 @@ record PartitionDirectory(Storage storage, String name) {
     /** Writes this many bytes to a temporary file, and deletes it. Throws if the disk rejects them. */
     void requireRoomFor(int bytes) throws IOException {
         var probe = name + "/probe" + AtomicFile.TEMPORARY;
-        try {
-            var file = storage.open(probe);
-            try {
-                file.append(ByteBuffer.allocate(bytes));
-            } finally {
-                file.release();
-            }
+        try (var file = storage.open(probe)) {
+            file.append(ByteBuffer.allocate(bytes));
         } finally {
             storage.delete(probe);
         }

@@ -47,14 +47,9 @@ public final class StateSnapshots {
         if (storage == null) {
             return;
         }
-        try {
-            var file = storage.open(directory + "/" + SegmentNames.of(segmentBaseOffset, suffix));
-            try {
-                file.truncate(0);
-                file.append(ByteBuffer.allocate(Integer.BYTES + content.remaining()).putInt(crc(content)).put(content).flip());
-            } finally {
-                file.release();
-            }
+        try (var file = storage.open(directory + "/" + SegmentNames.of(segmentBaseOffset, suffix))) {
+            file.truncate(0);
+            file.append(ByteBuffer.allocate(Integer.BYTES + content.remaining()).putInt(crc(content)).put(content).flip());
         } catch (IOException e) {
             LOG.debug("cannot save the {} of {} at offset {}", suffix, directory, segmentBaseOffset, e);
         }
@@ -80,15 +75,12 @@ public final class StateSnapshots {
     }
 
     private Optional<ByteBuffer> read(String name) throws IOException {
-        var file = storage.open(directory + "/" + name);
-        try {
+        try (var file = storage.open(directory + "/" + name)) {
             var bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
             file.read(bytes, 0);
             bytes.flip();
             var isUndamaged = bytes.remaining() >= Integer.BYTES && bytes.getInt() == crc(bytes);
             return isUndamaged ? Optional.of(bytes.slice()) : Optional.empty();
-        } finally {
-            file.release();
         }
     }
 

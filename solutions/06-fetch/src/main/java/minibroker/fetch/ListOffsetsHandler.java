@@ -136,12 +136,10 @@ public final class ListOffsetsHandler implements ApiHandler {
         if (first.isEmpty()) {
             return hosted.leaderEpoch();
         }
-        try {
+        try (var file = first.get().file()) {
             var header = ByteBuffer.allocate(BatchFormat.HEADER_BYTES);
-            first.get().file().read(header, first.get().position());
+            file.read(header, first.get().position());
             return BatchHeader.read(header, 0).partitionLeaderEpoch();
-        } finally {
-            first.get().file().release();
         }
     }
 

@@ -79,15 +79,12 @@ final class SnapshotFiles {
     /** Writes a snapshot. After this call it survives a power loss; before, it does not exist. Also called by the worker. */
     void write(OffsetAndEpoch id, List<ByteBuffer> content) throws IOException {
         var unfinished = path(id) + UNFINISHED;
-        var file = storage.open(unfinished);
-        try {
+        try (var file = storage.open(unfinished)) {
             file.truncate(0);
             for (var bytes : content) {
                 file.append(bytes);
             }
             file.force();
-        } finally {
-            file.release();
         }
         storage.rename(unfinished, path(id));
         storage.forceDirectory(directory);
@@ -102,12 +99,9 @@ final class SnapshotFiles {
         if (!storage.exists(path(id))) {
             throw new FileNotFoundException(path(id));
         }
-        var file = storage.open(path(id));
-        try {
+        try (var file = storage.open(path(id))) {
             file.read(into, position);
             return file.size();
-        } finally {
-            file.release();
         }
     }
 

@@ -76,13 +76,10 @@ public final class TransactionHistory {
         for (var name : storage.list(folder)) {
             var baseOffset = SegmentNames.baseOffsetOf(name);
             if (baseOffset.isPresent() && name.endsWith(SegmentNames.LOG)) {
-                var file = storage.open(folder + "/" + name);
-                try {
+                try (var file = storage.open(folder + "/" + name)) {
                     for (var batches = new SoundBatches(file, baseOffset.getAsLong()); batches.next(); ) {
                         BatchRecords.of(batches.bytes(), 0).forEach(this::note);
                     }
-                } finally {
-                    file.release();
                 }
             }
         }

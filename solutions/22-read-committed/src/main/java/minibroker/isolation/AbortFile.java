@@ -73,14 +73,9 @@ final class AbortFile {
 
     /** Reads the file up to its first damaged snapshot. A missing file has no snapshots. */
     AbortFile load() {
-        try {
-            var file = openExisting();
-            try {
-                while (size() < file.size()) {
-                    note(SnapshotFormat.read(file, size()));
-                }
-            } finally {
-                file.release();
+        try (var file = openExisting()) {
+            while (size() < file.size()) {
+                note(SnapshotFormat.read(file, size()));
             }
         } catch (IOException e) {
             LOG.debug("{} is usable up to position {}", name, size(), e);
@@ -131,11 +126,8 @@ final class AbortFile {
         if (unsaved.containsKey(entry.position())) {
             return unsaved.get(entry.position());
         }
-        var file = openExisting();
-        try {
+        try (var file = openExisting()) {
             return SnapshotFormat.read(file, entry.position());
-        } finally {
-            file.release();
         }
     }
 
@@ -170,16 +162,11 @@ final class AbortFile {
 
     /** Writes the snapshots that were added. If the disk rejects them, the next call tries again. */
     void save() {
-        try {
-            var file = storage.open(name);
-            try {
-                file.truncate(savedBytes());                   // a rejected write may have left a part of a snapshot
-                while (!unsaved.isEmpty() && file.size() == savedBytes()) {
-                    file.append(SnapshotFormat.bytesOf(unsaved.firstEntry().getValue()));
-                    unsaved.pollFirstEntry();
-                }
-            } finally {
-                file.release();
+        try (var file = storage.open(name)) {
+            file.truncate(savedBytes());                   // a rejected write may have left a part of a snapshot
+            while (!unsaved.isEmpty() && file.size() == savedBytes()) {
+                file.append(SnapshotFormat.bytesOf(unsaved.firstEntry().getValue()));
+                unsaved.pollFirstEntry();
             }
         } catch (IOException e) {
             LOG.debug("cannot write {}", name, e);
@@ -202,16 +189,11 @@ final class AbortFile {
         if (!storage.exists(name)) {
             return;
         }
-        try {
-            var file = storage.open(name);
-            try {
-                if (file.size() > savedBytes()) {
-                    file.truncate(savedBytes() + 1);
-                    file.force();
-                    file.truncate(savedBytes());
-                }
-            } finally {
-                file.release();
+        try (var file = storage.open(name)) {
+            if (file.size() > savedBytes()) {
+                file.truncate(savedBytes() + 1);
+                file.force();
+                file.truncate(savedBytes());
             }
         } catch (IOException e) {
             LOG.warn("Could not cut {}; the next write will try again: {}", name, e.toString());

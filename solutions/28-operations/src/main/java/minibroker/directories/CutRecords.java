@@ -118,7 +118,7 @@ public final class CutRecords implements Truncation {
 
     /** Copies as many complete batches as there is room for, and releases the file. Returns the offset after them. */
     private static long copy(PartitionLog log, long from, StorageFile copy, long roomBytes) throws IOException {
-        try {
+        try (copy) {
             var next = from;
             int size;
             do {
@@ -133,8 +133,6 @@ public final class CutRecords implements Truncation {
             } while (size > 0);
             copy.force();
             return next;
-        } finally {
-            copy.release();
         }
     }
 
