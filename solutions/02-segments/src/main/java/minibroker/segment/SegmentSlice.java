@@ -1,6 +1,7 @@
 package minibroker.segment;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import minibroker.runtime.StorageFile;
 
 /**
@@ -13,6 +14,15 @@ import minibroker.runtime.StorageFile;
  * @param size     bytes; 0 if there is nothing to read
  */
 public record SegmentSlice(StorageFile file, long position, int size) {
+    /** Copies the slice into the heap, or only its first {@code maxBytes}, and releases the file. */
+    public ByteBuffer readAndRelease(long maxBytes) throws IOException {
+        try (file) {
+            var bytes = ByteBuffer.allocate((int) Math.min(size, maxBytes));
+            file.read(bytes, position);
+            return bytes.flip();
+        }
+    }
+
     /** Returns this slice without a batch that is cut off. It reads all headers, and the result takes over the reference. */
     public SegmentSlice completeBatches() throws IOException {
         var start = (int) position;

@@ -8,7 +8,6 @@ import minibroker.record.BatchValidator;
 import minibroker.record.BatchValidator.Verdict;
 import minibroker.record.MalformedBatchException;
 import minibroker.record.Record;
-import minibroker.segment.SegmentSlice;
 
 /**
  * Reads the records of a log between two offsets. Each call reads only some of them, so a long log does not block the event
@@ -74,18 +73,8 @@ public final class LogReader {
         if (slice == null || slice.isEmpty()) {
             return false;
         }
-        visitBatches(bytesOf(slice.get()), visitor);
+        visitBatches(slice.get().readAndRelease(slice.get().size()), visitor);
         return nextOffset < endOffset;
-    }
-
-    private static ByteBuffer bytesOf(SegmentSlice slice) throws IOException {
-        try {
-            var bytes = ByteBuffer.allocate(slice.size());
-            slice.file().read(bytes, slice.position());
-            return bytes.flip();
-        } finally {
-            slice.file().release();
-        }
     }
 
     /** The last batch may be incomplete because of the limit. Then the next call starts with it. */

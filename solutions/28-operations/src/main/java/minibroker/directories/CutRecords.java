@@ -140,16 +140,7 @@ public final class CutRecords implements Truncation {
     private static ByteBuffer read(PartitionLog log, long from, long roomBytes) throws IOException {
         var end = log.offsets().logEndOffset();
         var slice = from < end && roomBytes > 0 ? log.read(from, CHUNK_BYTES, true, end).orElse(null) : null;
-        if (slice == null) {
-            return ByteBuffer.allocate(0);
-        }
-        try {
-            var bytes = ByteBuffer.allocate((int) Math.min(slice.size(), roomBytes));
-            slice.file().read(bytes, slice.position());
-            return bytes.flip();
-        } finally {
-            slice.file().release();
-        }
+        return slice == null ? ByteBuffer.allocate(0) : slice.readAndRelease(roomBytes);
     }
 
     // ---- the bounds ----
