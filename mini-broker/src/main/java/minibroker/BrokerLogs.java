@@ -22,9 +22,11 @@ import minibroker.replication.CompactedReplicas;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
+import minibroker.security.ClusterOnlyHandler;
 import minibroker.wire.RequestTable;
 import minibroker.zookeeper.DirectoryOwner;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Connects the data directories of a broker with its other layers. The methods are in the order of a start. Loop thread only. */
@@ -110,7 +112,8 @@ final class BrokerLogs {
     }
 
     void addRequests(RequestTable table) {
-        table.put(ApiKeys.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(metadata, placement));
+        table.put(ApiKeys.ALTER_REPLICA_LOG_DIRS,
+                new ClusterOnlyHandler(AclOperation.ALTER, new AlterReplicaLogDirsHandler(metadata, placement)));
     }
 
     /** Stores the cluster's id, and starts retention. The metadata is complete, so every log that it does not know is a stray. */

@@ -5,8 +5,10 @@ import minibroker.log.LogDirectory;
 import minibroker.metadata.LocalJournal;
 import minibroker.produce.Partitions;
 import minibroker.runtime.Clock;
+import minibroker.security.ClusterOnlyHandler;
 import minibroker.topics.QuorumOfOneHandler;
 import minibroker.wire.RequestTable;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** A single broker. It decides alone and leads all partitions, so most steps have nothing to do. */
@@ -55,7 +57,8 @@ final class CoordinationAlone implements Coordination {
     @Override
     public void addRequests(RequestTable table) {
         var journal = logs.log(LocalJournal.PARTITION).orElseThrow();
-        table.put(ApiKeys.DESCRIBE_QUORUM, new QuorumOfOneHandler(membership.metadata(), journal, clock));
+        table.put(ApiKeys.DESCRIBE_QUORUM,
+                new ClusterOnlyHandler(AclOperation.DESCRIBE, new QuorumOfOneHandler(membership.metadata(), journal, clock)));
     }
 
     @Override

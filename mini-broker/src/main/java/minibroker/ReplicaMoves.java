@@ -10,7 +10,9 @@ import minibroker.reassignment.LeaderThrottle;
 import minibroker.reassignment.ReassignmentHandler;
 import minibroker.reassignment.ReassignmentWatch;
 import minibroker.replication.FetchThrottle;
+import minibroker.security.ClusterOnlyHandler;
 import minibroker.wire.RequestTable;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Connects the package {@link minibroker.reassignment} to a broker. It has no state, so each caller creates its own. */
@@ -19,8 +21,8 @@ record ReplicaMoves(BrokerContext context, ClusterMetadata metadata) {
     void putRequests(RequestTable table) {
         var handler = new ReassignmentHandler(context.loop(), metadata, context.config().configuration(),
                 Heap.partitionLimit(context.env().storage()));
-        table.put(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, handler::alter)
-                .put(ApiKeys.LIST_PARTITION_REASSIGNMENTS, handler::list);
+        table.put(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, new ClusterOnlyHandler(AclOperation.ALTER, handler::alter))
+                .put(ApiKeys.LIST_PARTITION_REASSIGNMENTS, new ClusterOnlyHandler(AclOperation.DESCRIBE, handler::list));
     }
 
     FetchAnnotator newLeaderThrottle() {

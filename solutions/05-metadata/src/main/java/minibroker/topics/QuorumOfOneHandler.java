@@ -7,16 +7,13 @@ import minibroker.runtime.Clock;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.Listener;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.Node;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.NodeCollection;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.PartitionData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DescribeQuorumResponse;
-import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Handles DescribeQuorum on a single broker. To {@code kafka-metadata-quorum} and to web consoles, it is a quorum with one voter,
@@ -28,10 +25,6 @@ public record QuorumOfOneHandler(ClusterMetadata metadata, PartitionLog journal,
 
     @Override
     public void handle(ApiContext context, AbstractRequest request, Responder reply) {
-        if (!context.allows(AclOperation.DESCRIBE, ResourceType.CLUSTER, AuthorizedOperations.CLUSTER_NAME)) {
-            reply.reply(request.getErrorResponse(0, Errors.CLUSTER_AUTHORIZATION_FAILED.exception()));
-            return;
-        }
         var voter = new ReplicaState().setReplicaId(metadata.nodeId()).setLogEndOffset(journal.offsets().logEndOffset())
                 .setLastFetchTimestamp(clock.wallMs()).setLastCaughtUpTimestamp(clock.wallMs());
         var quorum = new PartitionData().setLeaderId(metadata.nodeId()).setLeaderEpoch(0)

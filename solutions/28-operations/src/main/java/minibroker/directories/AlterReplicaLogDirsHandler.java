@@ -8,7 +8,6 @@ import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
 import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterReplicaLogDirPartitionResult;
@@ -17,8 +16,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AlterReplicaLogDirsRequest;
 import org.apache.kafka.common.requests.AlterReplicaLogDirsResponse;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourceType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,10 +29,6 @@ public record AlterReplicaLogDirsHandler(ClusterMetadata metadata, LogPlacement 
 
     @Override
     public void handle(ApiContext context, AbstractRequest body, Responder responder) {
-        if (!context.allows(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
-            responder.reply(body.getErrorResponse(0, Errors.CLUSTER_AUTHORIZATION_FAILED.exception()));
-            return;
-        }
         var topics = new TreeMap<String, AlterReplicaLogDirTopicResult>();
         ((AlterReplicaLogDirsRequest) body).partitionDirs().forEach((partition, path) ->
                 topics.computeIfAbsent(partition.topic(), name -> new AlterReplicaLogDirTopicResult().setTopicName(name))

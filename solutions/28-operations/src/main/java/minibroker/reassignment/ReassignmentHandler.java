@@ -15,7 +15,6 @@ import minibroker.topics.ManualAssignment;
 import minibroker.topics.PartitionLimit;
 import minibroker.wire.ApiContext;
 import minibroker.wire.Responder;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
@@ -31,8 +30,6 @@ import org.apache.kafka.common.requests.AlterPartitionReassignmentsRequest;
 import org.apache.kafka.common.requests.AlterPartitionReassignmentsResponse;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsRequest;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourceType;
 
 /** Handles the two requests of {@code kafka-reassign-partitions}. Kafka: {@code ReplicationControlManager}. */
 public final class ReassignmentHandler {
@@ -52,9 +49,6 @@ public final class ReassignmentHandler {
 
     /** Handles AlterPartitionReassignments. The response is sent when the moves have begun, which is long before they end. */
     public void alter(ApiContext context, AbstractRequest body, Responder responder) {
-        if (isRefused(context, AclOperation.ALTER, body, responder)) {
-            return;
-        }
         var request = ((AlterPartitionReassignmentsRequest) body).data();
         if (request.topics().isEmpty()) {                       // as in Kafka, this cannot time out
             responder.reply(new AlterPartitionReassignmentsResponse(new AlterPartitionReassignmentsResponseData()));
@@ -115,9 +109,6 @@ public final class ReassignmentHandler {
 
     /** Handles ListPartitionReassignments. Partitions that are not moving, or do not exist, are left out. */
     public void list(ApiContext context, AbstractRequest body, Responder responder) {
-        if (isRefused(context, AclOperation.DESCRIBE, body, responder)) {
-            return;
-        }
         var image = metadata.image();
         var asked = ((ListPartitionReassignmentsRequest) body).data().topics();
         var topics = asked == null
@@ -136,14 +127,5 @@ public final class ReassignmentHandler {
                 .map(move -> new OngoingPartitionReassignment().setPartitionIndex(move.now().partition())
                         .setReplicas(move.now().replicas()).setAddingReplicas(move.adding()).setRemovingReplicas(move.removing()))
                 .toList());
-    }
-
-    /** Answers with an error, and returns true, if the client may not do this with the cluster. */
-    private static boolean isRefused(ApiContext context, AclOperation operation, AbstractRequest body, Responder responder) {
-        if (context.allows(operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
-            return false;
-        }
-        responder.reply(body.getErrorResponse(0, Errors.CLUSTER_AUTHORIZATION_FAILED.exception()));
-        return true;
     }
 }
