@@ -135,7 +135,7 @@ public final class BrokerMain {
 
     /** The end of the input has no effect, so the broker can continue when the process that has started it ends. */
     private static void stopOnInput() {
-        var reader = new Thread(() -> {
+        Thread.ofPlatform().name("minibroker-input").daemon().start(() -> {
             try {
                 if (System.in.read() >= 0) {
                     System.exit(0);
@@ -143,8 +143,6 @@ public final class BrokerMain {
             } catch (IOException e) {
                 printWithTime("mini-broker cannot read its standard input: " + e.getMessage());
             }
-        }, "minibroker-input");
-        reader.setDaemon(true);
-        reader.start();
+        });
     }
 }

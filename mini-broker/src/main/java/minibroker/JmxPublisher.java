@@ -48,9 +48,7 @@ final class JmxPublisher implements AutoCloseable {
     }
 
     void start() {
-        var thread = new Thread(this::run, "minibroker-metrics");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("minibroker-metrics").daemon().start(this::run);
     }
 
     /** A reader asks only for names that exist, so new names must appear without its help. */

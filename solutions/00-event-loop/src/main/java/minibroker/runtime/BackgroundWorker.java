@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -12,18 +13,15 @@ import java.util.function.BiConsumer;
  * must end the broker, and not only this thread.
  */
 public final class BackgroundWorker implements Worker, Closeable {
+    /** They are daemons, so the process can end when the loop has ended. */
+    private static final ThreadFactory THREADS = Thread.ofPlatform().name("minibroker-worker").daemon().factory();
+
     private final EventLoop loop;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(BackgroundWorker::newThread);
-    private final ExecutorService longJobs = Executors.newSingleThreadExecutor(BackgroundWorker::newThread);
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(THREADS);
+    private final ExecutorService longJobs = Executors.newSingleThreadExecutor(THREADS);
 
     public BackgroundWorker(EventLoop loop) {
         this.loop = loop;
-    }
-
-    private static Thread newThread(Runnable jobs) {
-        var thread = new Thread(jobs, "minibroker-worker");
-        thread.setDaemon(true);                    // when the loop has ended, the process can end
-        return thread;
     }
 
     @Override

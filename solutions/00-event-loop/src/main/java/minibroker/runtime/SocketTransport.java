@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -61,8 +62,8 @@ public final class SocketTransport implements Transport {
     private final ArrayDeque<SocketConnection> waitingForBuffer = new ArrayDeque<>();
     private final ArrayDeque<SocketConnection> closed = new ArrayDeque<>();
     private final List<SocketListener> pausedListeners = new ArrayList<>();
-    private final ExecutorService resolver = Executors.newCachedThreadPool(work -> daemon(work, "minibroker-resolver"));
-    private final ExecutorService handshakes = Executors.newSingleThreadExecutor(work -> daemon(work, "minibroker-tls"));
+    private final ExecutorService resolver = Executors.newCachedThreadPool(daemons("minibroker-resolver"));
+    private final ExecutorService handshakes = Executors.newSingleThreadExecutor(daemons("minibroker-tls"));
     private final ConcurrentLinkedQueue<Runnable> results = new ConcurrentLinkedQueue<>();     // of these two
     private final HostAddresses hostAddresses = new HostAddresses();
     private TlsChannel.Buffers tlsBuffers;     // null until a connection uses TLS
@@ -99,10 +100,8 @@ public final class SocketTransport implements Transport {
         this.log = new ClosingLog(nowNanos, LOG::warn);
     }
 
-    private static Thread daemon(Runnable work, String name) {
-        var thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
+    private static ThreadFactory daemons(String name) {
+        return Thread.ofPlatform().name(name).daemon().factory();
     }
 
     // ---- opening ----
