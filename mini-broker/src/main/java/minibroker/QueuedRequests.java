@@ -34,17 +34,7 @@ final class QueuedRequests {
 
     /** Returns the acceptor to use in place of {@code acceptor}. */
     Transport.Acceptor around(Transport.Acceptor acceptor) {
-        return new Transport.Acceptor() {
-            @Override
-            public FrameHandler accept(Connection connection) {
-                return new QueuingHandler(acceptor.accept(connection));
-            }
-
-            @Override
-            public boolean makeRoom() {
-                return acceptor.makeRoom();
-            }
-        };
+        return acceptor.wrapping(QueuingHandler::new);
     }
 
     /** Returns -1 if the frame is too short for a key. */

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Access to the network: receives and sends frames, each with its length before it. Belongs to one {@link EventLoop}: all methods
@@ -25,25 +26,13 @@ public interface Transport extends Closeable {
             return true;
         }
 
-        /** Returns an acceptor that also calls {@code listener} when one of its connections is closed. */
-        default Acceptor onClosed(Consumer<Connection> listener) {
+        /** Returns an acceptor that gives the handler of each new connection to {@code wrapper}, and uses the result instead. */
+        default Acceptor wrapping(UnaryOperator<FrameHandler> wrapper) {
             var accepting = this;
             return new Acceptor() {
                 @Override
                 public FrameHandler accept(Connection connection) {
-                    var handler = accepting.accept(connection);
-                    return new FrameHandler() {
-                        @Override
-                        public void frame(Connection from, ByteBuffer frame) {
-                            handler.frame(from, frame);
-                        }
-
-                        @Override
-                        public void closed(Connection gone, String why) {
-                            handler.closed(gone, why);
-                            listener.accept(gone);
-                        }
-                    };
+                    return wrapper.apply(accepting.accept(connection));
                 }
 
                 @Override
@@ -51,6 +40,22 @@ public interface Transport extends Closeable {
                     return accepting.makeRoom();
                 }
             };
+        }
+
+        /** Returns an acceptor that also calls {@code listener} when one of its connections is closed. */
+        default Acceptor onClosed(Consumer<Connection> listener) {
+            return wrapping(handler -> new FrameHandler() {
+                @Override
+                public void frame(Connection from, ByteBuffer frame) {
+                    handler.frame(from, frame);
+                }
+
+                @Override
+                public void closed(Connection gone, String why) {
+                    handler.closed(gone, why);
+                    listener.accept(gone);
+                }
+            });
         }
     }
 

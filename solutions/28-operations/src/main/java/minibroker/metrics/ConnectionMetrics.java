@@ -2,8 +2,6 @@ package minibroker.metrics;
 
 import java.util.Map;
 import java.util.TreeMap;
-import minibroker.runtime.Connection;
-import minibroker.runtime.FrameHandler;
 import minibroker.runtime.Transport;
 
 /**
@@ -18,19 +16,10 @@ public final class ConnectionMetrics {
     /** Returns an acceptor that counts the connections of a listener, and passes them on to {@code acceptor}. */
     public Transport.Acceptor counting(String listener, Transport.Acceptor acceptor) {
         byListener.put(listener, 0);
-        return new Transport.Acceptor() {
-            @Override
-            public FrameHandler accept(Connection connection) {
-                var handler = acceptor.accept(connection);
-                byListener.merge(listener, 1, Integer::sum);
-                return handler;
-            }
-
-            @Override
-            public boolean makeRoom() {
-                return acceptor.makeRoom();
-            }
-        }.onClosed(connection -> byListener.merge(listener, -1, Integer::sum));
+        return acceptor.wrapping(handler -> {
+            byListener.merge(listener, 1, Integer::sum);
+            return handler;
+        }).onClosed(connection -> byListener.merge(listener, -1, Integer::sum));
     }
 
     public void addTo(Metrics.Copy copy) {
