@@ -77,7 +77,7 @@ public final class GroupAdminHandler {
     }
 
     private DescribedGroup describe(ApiContext context, String groupId) {
-        var error = error(context, AclOperation.DESCRIBE, groupId);
+        var error = groups.accessError(context, AclOperation.DESCRIBE, groupId);
         if (error != Errors.NONE) {
             return DescribeGroupsResponse.groupError(groupId, error);
         }
@@ -125,16 +125,11 @@ public final class GroupAdminHandler {
     }
 
     private void delete(ApiContext context, String groupId, Consumer<Errors> then) {
-        var error = error(context, AclOperation.DELETE, groupId);
+        var error = groups.accessError(context, AclOperation.DELETE, groupId);
         if (error != Errors.NONE) {
             then.accept(error);
         } else {
             groups.delete(groupId, then);
         }
-    }
-
-    private Errors error(ApiContext context, AclOperation operation, String groupId) {
-        var isAllowed = context.allows(operation, ResourceType.GROUP, groupId);
-        return isAllowed ? groups.availability(groupId) : Errors.GROUP_AUTHORIZATION_FAILED;
     }
 }

@@ -14,9 +14,12 @@ import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
+import minibroker.wire.ApiContext;
 import minibroker.wire.PacedRequest;
 import minibroker.wire.Responder;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * The groups that this broker coordinates. Whether it is the coordinator of a group, and whether it knows the group already,
@@ -65,6 +68,12 @@ public final class GroupCoordinator {
     /** Returns {@code NONE} if this broker can answer for the group, whether it exists or not; otherwise the error to answer. */
     public Errors availability(String groupId) {
         return store.availability(groupId);
+    }
+
+    /** Returns GROUP_AUTHORIZATION_FAILED if the client may not do this with the group, and otherwise its availability. */
+    public Errors accessError(ApiContext context, AclOperation operation, String groupId) {
+        var isAllowed = context.allows(operation, ResourceType.GROUP, groupId);
+        return isAllowed ? availability(groupId) : Errors.GROUP_AUTHORIZATION_FAILED;
     }
 
     /** Returns whether some groups are still missing in {@link #all}. */

@@ -65,11 +65,6 @@ public final class OffsetsHandler {
         this.metadataMaxBytes = metadataMaxBytes;
     }
 
-    private Errors error(ApiContext context, AclOperation operation, String groupId) {
-        var isAllowed = context.allows(operation, ResourceType.GROUP, groupId);
-        return isAllowed ? offsets.availability(groupId) : Errors.GROUP_AUTHORIZATION_FAILED;
-    }
-
     // ---- OffsetCommit ----
 
     /** Each partition is accepted or refused on its own; those that are accepted are committed together. */
@@ -121,7 +116,7 @@ public final class OffsetsHandler {
             Consumer<Errors> then) {
         var byName = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
         accepted.forEach((partition, offset) -> byName.put(partition.topicPartition(), offset));
-        var error = error(context, AclOperation.READ, request.groupId());
+        var error = groups.accessError(context, AclOperation.READ, request.groupId());
         if (error == Errors.NONE) {
             error = groupError(context, request, byName.keySet());
         }
@@ -175,7 +170,7 @@ public final class OffsetsHandler {
     }
 
     private OffsetFetchResponseGroup fetch(ApiContext context, OffsetFetchRequestGroup asked) {
-        var error = error(context, AclOperation.DESCRIBE, asked.groupId());
+        var error = groups.accessError(context, AclOperation.DESCRIBE, asked.groupId());
         if (error == Errors.NONE) {
             error = groups.group(asked.groupId()).map(group -> group.fetchError(asked.memberId(), asked.memberEpoch()))
                     .orElse(Errors.NONE);
@@ -230,7 +225,7 @@ public final class OffsetsHandler {
     public void delete(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((OffsetDeleteRequest) body).data();
         var group = groups.group(request.groupId());
-        var error = error(context, AclOperation.DELETE, request.groupId());
+        var error = groups.accessError(context, AclOperation.DELETE, request.groupId());
         if (error != Errors.GROUP_AUTHORIZATION_FAILED && request.groupId().isEmpty()) {
             error = Errors.INVALID_GROUP_ID;
         } else if (error == Errors.NONE) {

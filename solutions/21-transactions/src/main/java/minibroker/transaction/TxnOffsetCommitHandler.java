@@ -24,7 +24,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
-import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Answers TxnOffsetCommit, with which a producer makes the offsets of its input a part of its transaction. The request goes to
@@ -106,8 +105,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
         if (!TransactionHandler.mayUse(context, request.transactionalId())) {
             return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
         }
-        var isAllowed = context.allows(AclOperation.READ, ResourceType.GROUP, request.groupId());
-        return isAllowed ? groups.availability(request.groupId()) : Errors.GROUP_AUTHORIZATION_FAILED;
+        return groups.accessError(context, AclOperation.READ, request.groupId());
     }
 
     /** Unlike a consumer, a producer need not name a member, and it may commit while the group waits for its assignment. */
