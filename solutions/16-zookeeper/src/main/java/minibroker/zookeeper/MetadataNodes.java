@@ -17,7 +17,7 @@ import minibroker.metadata.MetadataRecordCodec;
 
 /**
  * Converts an image to nodes. Brokers read only {@code /metadata}, because a single read cannot see half of a change. The same
- * transaction writes a readable copy at Kafka's paths, for people and ZooKeeper's shell.
+ * transaction writes a readable copy at Kafka's paths, for people and ZooKeeper's shell. If that doesn't fit, it follows later.
  *
  * <pre>
  *   /metadata                                    format int32 (1), the writer's id int32, each record with its length int32
@@ -32,6 +32,7 @@ import minibroker.metadata.MetadataRecordCodec;
 record MetadataNodes(MetadataRecordCodec codec, int writerId) {
     private static final int FORMAT = 1;
     private static final int OP_BYTES = 48;                     // of a request that creates a node, without path and data
+    private static final int FAILURE_BYTES = 100;               // what failed brokers can add to the records of a partition
 
     byte[] encode(MetadataImage image) {
         var packet = new Packet().int32(FORMAT).int32(writerId);
@@ -64,9 +65,14 @@ record MetadataNodes(MetadataRecordCodec codec, int writerId) {
         return ops;
     }
 
-    /** Returns the size of the {@link #creation}. A transaction that changes or deletes these nodes is smaller. */
-    long sizeInBytes(MetadataImage image, String root) {
-        return creation(image).stream().mapToLong(op -> OP_BYTES + root.length() + op.path().length() + op.data().length).sum();
+    /** Returns the size that {@code /metadata} can reach if all brokers fail. */
+    long largestSizeInBytes(MetadataImage image) {
+        var partitions = image.topics().values().stream().mapToLong(topic -> topic.partitions().size()).sum();
+        return encode(image).length + FAILURE_BYTES * partitions;
+    }
+
+    static long sizeInBytes(List<Op> ops, String root) {
+        return ops.stream().mapToLong(op -> OP_BYTES + root.length() + op.path().length() + op.data().length).sum();
     }
 
     /** Returns the operations that update the readable nodes. Parents are created first, and deleted last. */

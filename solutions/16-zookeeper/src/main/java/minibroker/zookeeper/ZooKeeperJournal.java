@@ -32,7 +32,7 @@ final class ZooKeeperJournal implements MetadataJournal {
     private static final int RETRY_MS = 50;
     private static final int TIMEOUT_MS = 10_000;
 
-    /** ZooKeeper accepts requests of 1 MiB, and the failure of a broker can change all partitions in one transaction. */
+    /** ZooKeeper accepts requests of 1 MiB, and each change sends the complete image. */
     private static final int MAX_BYTES = 900_000;
 
     private final EventLoop loop;
@@ -121,7 +121,7 @@ final class ZooKeeperJournal implements MetadataJournal {
         for (var record : atomically) {
             after = after.with(record);
         }
-        if (atomically.stream().anyMatch(ZooKeeperJournal::isGrowth) && nodes.sizeInBytes(after, root) > MAX_BYTES) {
+        if (atomically.stream().anyMatch(ZooKeeperJournal::isGrowth) && nodes.largestSizeInBytes(after) > MAX_BYTES) {
             LOG.error("a change is rejected: with ZooKeeper, all topics and settings together may have {} bytes", MAX_BYTES);
             loop.submit(() -> whenCommitted.accept(Errors.POLICY_VIOLATION));
         } else {
@@ -139,6 +139,7 @@ final class ZooKeeperJournal implements MetadataJournal {
         private final int epoch;
         private final Op set;
         private final List<Op> readable;
+        private final boolean readableFits;         // in the same transaction
         private final Consumer<Errors> whenCommitted;
         private final EventLoop.Timer timeout = loop.schedule(TIMEOUT_MS, () -> answer(Errors.REQUEST_TIMED_OUT));
         private boolean isAnswered;
@@ -149,6 +150,7 @@ final class ZooKeeperJournal implements MetadataJournal {
             this.epoch = epoch;
             this.set = new Op(Op.Kind.SET, Nodes.METADATA, nodes.encode(after), stored.node().version());
             this.readable = MetadataNodes.changes(stored.image(), after);
+            this.readableFits = set.data().length + MetadataNodes.sizeInBytes(readable, root) <= MAX_BYTES;
             this.whenCommitted = whenCommitted;
         }
 
@@ -157,7 +159,7 @@ final class ZooKeeperJournal implements MetadataJournal {
                 return;
             }
             if (member.isRegistered()) {
-                var ops = needsRepair ? List.of(set) : Stream.concat(Stream.of(set), readable.stream()).toList();
+                var ops = readableFits && !needsRepair ? Stream.concat(Stream.of(set), readable.stream()).toList() : List.of(set);
                 fence.write(epoch, ops, error -> stored.refresh(() -> decide(error)));
             } else {
                 loop.schedule(RETRY_MS, this::send);
@@ -171,7 +173,7 @@ final class ZooKeeperJournal implements MetadataJournal {
                 member.epochRejected(epoch);
             }
             if (error == Errors.NONE || mayBeWritten && Arrays.equals(stored.node().data(), set.data())) {
-                repairIfNeeded();
+                writeWhatWasLeftOut();
                 answer(Errors.NONE);
             } else if (mayBeWritten && changesSince > 1) {
                 answer(Errors.REQUEST_TIMED_OUT);   // the first of these changes may have been ours
@@ -183,10 +185,12 @@ final class ZooKeeperJournal implements MetadataJournal {
             }
         }
 
-        private void repairIfNeeded() {
+        private void writeWhatWasLeftOut() {
+            if (needsRepair || !readableFits) {
+                zooKeeper.tryEach(readable);
+            }
             if (needsRepair) {
                 LOG.warn("somebody else has changed the nodes of topics in ZooKeeper, which has no effect; writing them again");
-                zooKeeper.tryEach(readable);
                 MetadataNodes.readable(stored.image()).forEach((path, text) ->
                         zooKeeper.tryEach(List.of(Op.create(path, text), Op.set(path, text, Op.ANY_VERSION))));
             }

@@ -112,11 +112,12 @@ class ZooKeeperJournalCheck {
 
     @Test
     @Tag("long")
-    @DisplayName("is rejected if all metadata together would not fit into one transaction")
+    @DisplayName("is rejected if the image would not fit into one transaction, but not if only its readable nodes don't")
     void limit() throws IOException {
         var writer = new Writer(1);
 
-        assertThat(writer.create("readings", 2_000)).isEqualTo(Errors.NONE);
+        assertThat(writer.create("readings", 5_000)).isEqualTo(Errors.NONE);
+        assertThat(writer.client.read("/brokers/topics/readings/partitions/999/state").text()).contains("\"leader\":1");
         assertThat(writer.create("alarms", 1_000)).isEqualTo(Errors.POLICY_VIOLATION);
     }
 
