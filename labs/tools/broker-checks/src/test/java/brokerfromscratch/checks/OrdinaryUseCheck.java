@@ -5,7 +5,10 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
+import brokerfromscratch.testkit.zookeeper.TemporaryZooKeeper;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +22,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -27,6 +32,7 @@ import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -37,20 +43,25 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the largest ordinary uses in the table of limits in FAULTS.md, all on the same broker and with stock clients. */
+/** Runs the largest ordinary uses in the table of limits in FAULTS.md with stock clients. All but one share a broker. */
 @Tag("long")
 @DisplayName("A broker with 256 MB of heap neither refuses nor warns of")
 class OrdinaryUseCheck {
     private static final int PARTITIONS = 1_000;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final String LOGIN = "sasl.jaas.config=" + PlainLoginModule.class.getName() + " required %s;";
 
     private static SmallBroker broker;
     private static String address;
+    private static String loginAddress;
     private static Admin admin;
 
     @BeforeAll
     static void start(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws Exception {
-        broker = SmallBroker.start(256, folder, folder.resolve("data"), "group.initial.rebalance.delay.ms=0");
+        loginAddress = "127.0.0.1:" + Ports.take(1).getFirst();
+        broker = SmallBroker.start(256, folder, folder.resolve("data"), "group.initial.rebalance.delay.ms=0",
+                "log.cleaner.backoff.ms=500", "listeners=PLAINTEXT://127.0.0.1:0,SASL_PLAINTEXT://" + loginAddress,
+                "sasl.enabled.mechanisms=PLAIN", LOGIN.formatted("user_ship=secret"));
         address = broker.address();
         admin = Admin.create(Map.of("bootstrap.servers", address));
         var topics = List.of(new NewTopic("wide", PARTITIONS, (short) 1), new NewTopic("narrow", 1, (short) 1));
@@ -59,7 +70,7 @@ class OrdinaryUseCheck {
 
     @AfterEach
     void hasNotWarned() throws Exception {
-        assertThat(broker.words().lines()).filteredOn(line -> line.matches(".*\\b(WARN|ERROR)\\b.*")).isEmpty();
+        assertThat(warningsOf(broker)).isEmpty();
     }
 
     @AfterAll
@@ -81,6 +92,26 @@ class OrdinaryUseCheck {
         var value = new byte[10_000];
 
         send(100_000, _ -> new ProducerRecord<>("narrow", value), "compression.type=zstd", "batch.size=262144", "linger.ms=1000");
+    }
+
+    @Test
+    @DisplayName("equal values of 10 kB in a compacted topic, with zstd and the default batch size")
+    void compacted() throws Exception {
+        var table = new NewTopic("table", 1, (short) 1).configs(Map.of("cleanup.policy", "compact", "segment.ms", "500",
+                "min.cleanable.dirty.ratio", "0"));
+        admin.createTopics(List.of(table)).all().get();
+        var row = new ProducerRecord<>("table", new byte[1], new byte[10_000]);
+
+        send(50_000, _ -> row, "compression.type=zstd", "linger.ms=1000");
+
+        try (var consumer = consumer("max.poll.records=1")) {
+            consumer.assign(List.of(new TopicPartition("table", 0)));
+            await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> {
+                send(1, _ -> row);                      // closes the active segment
+                consumer.seekToBeginning(consumer.assignment());
+                assertThat(consumer.poll(PATIENCE)).singleElement().matches(first -> first.offset() >= 49_999);
+            });
+        }
     }
 
     @Test
@@ -188,6 +219,48 @@ class OrdinaryUseCheck {
         workers.forEach(KafkaShareConsumer::close);
     }
 
+    /** These consumers do their I/O only in {@code poll}, so each has begun its login before the first one can finish. */
+    @Test
+    @DisplayName("1,000 clients that log in at the same time")
+    void logins() {
+        var fleet = Stream.generate(() -> consumer("bootstrap.servers=" + loginAddress, "security.protocol=SASL_PLAINTEXT",
+                "sasl.mechanism=PLAIN", LOGIN.formatted("username=ship password=secret"), "metric.reporters=",
+                "enable.metrics.push=false")).limit(1_000).toList();
+        var partition = new TopicPartition("narrow", 0);
+        fleet.forEach(consumer -> consumer.assign(List.of(partition)));
+
+        var waiting = new ArrayList<>(fleet);
+        await().atMost(PATIENCE).pollInSameThread().until(() -> {
+            waiting.forEach(consumer -> consumer.poll(Duration.ZERO));
+            waiting.removeIf(consumer -> consumer.currentLag(partition).isPresent());
+            return waiting.isEmpty();
+        });
+        fleet.forEach(consumer -> consumer.close(CloseOptions.timeout(Duration.ZERO)));
+    }
+
+    @Test
+    @DisplayName("500 topics in ZooKeeper, each with six partitions and two settings, beside the internal topics")
+    void zooKeeper(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws Exception {
+        var topics = names(500).map(name -> new NewTopic(name, 6, (short) 1)
+                .configs(Map.of("retention.ms", "86400000", "min.insync.replicas", "1"))).toList();
+        try (var other = SmallBroker.start(256, folder, folder.resolve("data"), "coordination=zookeeper",
+                        "zookeeper.connect=" + TemporaryZooKeeper.newPlace(), "offsets.topic.replication.factor=1",
+                        "transaction.state.log.replication.factor=1", "transaction.state.log.min.isr=1");
+                var client = Admin.create(Map.of("bootstrap.servers", other.address()))) {
+            client.createTopics(topics).all().get();
+
+            client.listConsumerGroupOffsets("creates-the-offsets-topic").all().get();
+            client.fenceProducers(List.of("creates-the-transactions-topic")).all().get();
+
+            assertThat(client.listTopics(new ListTopicsOptions().listInternal(true)).names().get()).hasSize(502);
+            assertThat(warningsOf(other)).isEmpty();
+        }
+    }
+
+    private static Stream<String> warningsOf(SmallBroker running) throws IOException {
+        return running.words().lines().filter(line -> line.matches(".*\\b(WARN|ERROR)\\b.*"));
+    }
+
     private static void send(int count, IntFunction<ProducerRecord<byte[], byte[]>> record, String... settings) {
         var results = new ArrayList<Future<?>>();
         try (var producer = new KafkaProducer<>(settings(settings), new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -202,7 +275,7 @@ class OrdinaryUseCheck {
 
     private static Map<String, Object> settings(String... lines) {
         var settings = new HashMap<String, Object>(Map.of("bootstrap.servers", address));
-        Stream.of(lines).map(line -> line.split("=")).forEach(parts -> settings.put(parts[0], parts[1]));
+        Stream.of(lines).map(line -> line.split("=", 2)).forEach(parts -> settings.put(parts[0], parts[1]));
         return settings;
     }
 
