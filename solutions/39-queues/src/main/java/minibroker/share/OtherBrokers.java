@@ -96,23 +96,33 @@ public final class OtherBrokers implements ShareStore {
     }
 
     @Override
-    public void write(String groupId, Partition partition, StoredState stored, Consumer<Errors> then) {
+    public void write(String groupId, Partition partition, StoredState stored, List<RecordRange> suspects,
+            BiConsumer<Errors, List<Long>> then) {
         if (leaders.isThisBroker(coordinatorOf(groupId))) {
-            local.write(groupId, partition, stored, then);
+            local.write(groupId, partition, stored, suspects, then);
             return;
         }
-        var batches = stored.state().ranges().stream().map(range -> new StateBatch().setFirstOffset(range.first())
-                .setLastOffset(range.end() - 1).setDeliveryState(range.state().id())
-                .setDeliveryCount((short) range.deliveries()));
+        var batches = stored.state().ranges().stream().map(range -> batch(range, suspects.contains(range)));
         var written = new WriteStateData().setTopicId(partition.topicId()).setPartitions(List.of(
                 new WriteShareGroupStateRequestData.PartitionData().setPartition(partition.number())
                         .setStateEpoch(stored.stateEpoch()).setLeaderEpoch(stored.leaderEpoch())
                         .setStartOffset(stored.state().startOffset()).setStateBatches(batches.toList())));
         var request = PeerVersions.build(new WriteShareGroupStateRequest.Builder(
                 new WriteShareGroupStateRequestData().setGroupId(groupId).setTopics(List.of(written))));
-        leaders.<WriteShareGroupStateResponse>send(coordinatorOf(groupId), spread(groupId, partition), request, response ->
-                then.accept(response.map(found -> Errors.forCode(found.data().results().get(0).partitions().get(0).errorCode()))
-                        .orElse(Errors.COORDINATOR_NOT_AVAILABLE)));
+        leaders.<WriteShareGroupStateResponse>send(coordinatorOf(groupId), spread(groupId, partition), request, response -> {
+            var result = response.map(found -> found.data().results().get(0).partitions().get(0));
+            then.accept(result.map(found -> Errors.forCode(found.errorCode())).orElse(Errors.COORDINATOR_NOT_AVAILABLE),
+                    result.map(found -> ShareRecordCodec.refused(found.unknownTaggedFields())).orElse(List.of()));
+        });
+    }
+
+    private static StateBatch batch(RecordRange range, boolean isSuspect) {
+        var batch = new StateBatch().setFirstOffset(range.first()).setLastOffset(range.end() - 1)
+                .setDeliveryState(range.state().id()).setDeliveryCount((short) range.deliveries());
+        if (isSuspect) {
+            batch.unknownTaggedFields().add(ShareRecordCodec.field(range.lock()));
+        }
+        return batch;
     }
 
     /** Chooses one of several connections. */

@@ -160,11 +160,15 @@ final class PendingShareFetch implements Purgatory.Waiting {
     private void confirm() {
         Answers.<Partition, Boolean>collect(deliveries.keySet(), (partition, then) -> leader.find(request.groupId(), partition)
                 .orElseThrow().confirm(deliveries.get(partition), reply.guarded(then)), isValid -> {
-                    isValid.keySet().stream().filter(partition -> !isValid.get(partition))
-                            .forEach(partition -> deliveries.remove(partition).batches().file().release());
+                    isValid.keySet().stream().filter(partition -> !isValid.get(partition)).forEach(this::takenBack);
                     isConfirmed = true;
                     answerIfReady();
                 });
+    }
+
+    private void takenBack(Partition partition) {
+        deliveries.remove(partition).batches().file().release();
+        session.portion.pause(leader.loop(), () -> leader.wakeSoon(partition));
     }
 
     // ---- the response ----

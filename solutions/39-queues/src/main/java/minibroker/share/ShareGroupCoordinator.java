@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -211,16 +212,20 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
     }
 
     @Override
-    public void write(String groupId, Partition partition, StoredState state, Consumer<Errors> then) {
+    public void write(String groupId, Partition partition, StoredState state, List<RecordRange> suspects,
+            BiConsumer<Errors, List<Long>> then) {
         var error = below.log().availability(groupId);
         if (error == Errors.NONE) {
             error = stored(groupId, partition).map(stored -> WriteFencing.error(stored, state)).orElse(Errors.FENCED_STATE_EPOCH);
         }
-        if (error == Errors.NONE) {
-            append(groupId, List.of(stateOf(groupId, partition).with(state)), then);
-        } else {
-            then.accept(error);
+        if (error != Errors.NONE) {
+            then.accept(error, List.of());
+            return;
         }
+        var refused = suspects.isEmpty() ? List.<Long>of() : groups.get(groupId).suspectHolders().admit(partition, suspects,
+                image(), TimeUnit.NANOSECONDS.toMillis(env.clock().nanos()),
+                setting(groupId, ShareGroupSettings.RECORD_LOCK_DURATION_MS));
+        append(groupId, List.of(stateOf(groupId, partition).with(state)), result -> then.accept(result, refused));
     }
 
     Optional<StoredState> stored(String groupId, Partition partition) {

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import minibroker.epoch.EpochComparison;
 import minibroker.epoch.HostedEpochs;
 import minibroker.epoch.LeaderEpochs;
@@ -44,7 +43,6 @@ public final class ShareLeader implements LeaderListener {
 
     private final EventLoop loop;
     private final Clock clock;
-    private final RandomGenerator random;
     private final Pacer pacer;
     private final Configuration configuration;
     private final Supplier<MetadataImage> image;
@@ -66,7 +64,6 @@ public final class ShareLeader implements LeaderListener {
             Partitions partitions, EpochComparison epochs, ShareStore store, long heapBytes) {
         this.loop = loop;
         this.clock = env.clock();
-        this.random = env.random();
         this.pacer = new Pacer(clock::nanos, loop::submit);
         this.configuration = configuration;
         this.image = image;
@@ -196,10 +193,6 @@ public final class ShareLeader implements LeaderListener {
     }
 
     // ---- for each share-partition ----
-
-    RandomGenerator random() {
-        return random;
-    }
 
     EventLoop loop() {
         return loop;

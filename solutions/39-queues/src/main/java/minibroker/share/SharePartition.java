@@ -4,11 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import minibroker.group.CoordinatorEvents;
 import minibroker.log.LogOffsets;
 import minibroker.produce.Partitions;
@@ -30,7 +27,6 @@ final class SharePartition {
     /** How long an acknowledgement waits for a coordinator: enough for an election, and less than the timeout of clients. */
     private static final int PATIENCE_MS = 15_000;
     private static final int IDLE_MS = 60_000;
-    private static final int LONGEST_PAUSE_MS = 1_000;
 
     private final ShareLeader leader;
     private final String groupId;
@@ -39,7 +35,7 @@ final class SharePartition {
     private final StateWriter writer;
     private final SkippedRecords skipped;
     private final List<Lock> unconfirmed = new ArrayList<>();       // these never expire, because they may be taken back
-    private final Set<Long> paused = new TreeSet<>();               // offsets
+    private List<Long> refused = List.of();                         // first offsets of suspects, in the last write
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
@@ -58,9 +54,7 @@ final class SharePartition {
         this.groupId = groupId;
         this.partition = partition;
         this.hosted = hosted;
-        this.writer = new StateWriter(leader.loop(), leader.pacer(), leader::nowMs, then ->
-                leader.store().write(groupId, partition, new StoredState(stateEpoch, hosted.leaderEpoch(), state), then),
-                this::written);
+        this.writer = new StateWriter(leader.loop(), leader.pacer(), leader::nowMs, this::write, this::written);
         this.skipped = new SkippedRecords(leader.loop(), groupId, hosted.partition().topicPartition());
     }
 
@@ -118,6 +112,15 @@ final class SharePartition {
         }
     }
 
+    private void write(Consumer<Errors> then) {
+        var beginning = state.ranges().stream().filter(range -> unconfirmed.contains(range.lock()) && isSuspect(range)).toList();
+        var stored = new StoredState(stateEpoch, hosted.leaderEpoch(), state);
+        leader.store().write(groupId, partition, stored, beginning, (error, refusedOffsets) -> {
+            refused = refusedOffsets;
+            then.accept(error);
+        });
+    }
+
     private void written(Errors error) {
         if (isClosed()) {
             close();
@@ -144,13 +147,12 @@ final class SharePartition {
         var before = state == null ? List.<RecordRange>of() : state.ranges();
         state = records.state();
         for (var range : before) {
-            if (range.lock() != null && range.deliveries() > 1 && state.available(range.first(), range.end()) > 0) {
+            if (range.lock() != null && isSuspect(range)) {
                 watchForPills(range);
-                pause(range);
             }
         }
         together = state.nextTogether(options.limits());
-        suspects = state.nextSuspects(options.limits(), paused::contains);
+        suspects = state.nextSuspects(options.limits());
         var firstExpiryMs = state.locks().mapToLong(Lock::untilMs).min().orElse(Long.MAX_VALUE);
         if (firstExpiryMs < timerMs) {
             cancelTimer();
@@ -163,26 +165,16 @@ final class SharePartition {
         }
     }
 
-    /** A worker that meets a poison pill fails on all of its records, or on the rest. */
-    private void watchForPills(RecordRange failed) {
-        var hasTakenOthers = failed.size() > 1 && state.available(failed.end() - 2, failed.end()) == 2;
-        if (hasTakenOthers && ShareState.isSuspect(failed.deliveries(), options.limits())) {
+    /** A worker that meets a poison pill fails on all of its records, or on the rest. A delivery taken back hasn't failed. */
+    private void watchForPills(RecordRange portion) {
+        Predicate<RecordRange> hasFailed = now -> now.state() == RecordState.AVAILABLE && now.deliveries() == portion.deliveries();
+        if (portion.size() > 1 && state.count(portion.end() - 2, portion.end(), hasFailed) == 2) {
             aloneUntilOffset = state.endOffset();
         }
     }
 
-    /**
-     * Holds back records that have failed again, for a random time. A poll joins the responses of all leaders, so otherwise a
-     * poison pill would keep arriving together with the same record of another broker.
-     */
-    private void pause(RecordRange failed) {
-        var offsets = LongStream.range(failed.first(), failed.end()).boxed().toList();
-        paused.addAll(offsets);
-        leader.loop().schedule(leader.random().nextInt(LONGEST_PAUSE_MS), () -> {
-            offsets.forEach(paused::remove);
-            suspects = state.nextSuspects(options.limits(), paused::contains);
-            leader.wakeSoon(partition);
-        });
+    private boolean isSuspect(RecordRange acquired) {
+        return ShareState.isSuspect(acquired.deliveries(), options.limits());
     }
 
     /** Returns true while suspects come alone, because a portion of them has failed. */
@@ -213,15 +205,15 @@ final class SharePartition {
         }
         var before = state;
         var offsets = hosted.log().offsets();
-        var first = Math.min(together.first(), suspects.first());
-        if (first < offsets.logStartOffset()) {
+        if (Math.min(together.first(), suspects.first()) < offsets.logStartOffset()) {
+            var first = state.startOffset();
             skipped.deleted(first, offsets.logStartOffset(), state.available(first, offsets.logStartOffset()));
             records.skip(first, offsets.logStartOffset());
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? suspects.atMost(mayHavePills() ? 1 : portion)
-                : together;
+        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset)
+                ? suspects.atMost(mayHavePills() ? Math.min(1, portion) : portion) : together;
         var delivery = next.hasOffsetBefore(upToOffset) ? acquire(newLock(memberId), next, room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
@@ -245,7 +237,7 @@ final class SharePartition {
 
     /** Returns the room that a response has left after this delivery: none after suspects. */
     Room roomAfter(Delivery taken, Room room) {
-        return ShareState.isSuspect(taken.ranges().getFirst().deliveries(), options.limits()) ? Room.NONE : room.after(taken);
+        return isSuspect(taken.ranges().getFirst()) ? Room.NONE : room.after(taken);
     }
 
     /** The lock differs from all others, even from one of the same millisecond, so that it can be taken back alone. */
@@ -257,13 +249,14 @@ final class SharePartition {
         return new Lock(memberId, untilMs);
     }
 
-    /** Reports true when the delivery is stored. If it cannot be stored, it is taken back. */
+    /** Reports true when the delivery is stored. If it cannot be stored, or is refused, it is taken back. */
     void confirm(Delivery delivery, Consumer<Boolean> then) {
         var lock = delivery.ranges().get(0).lock();
         unconfirmed.add(lock);
         writer.store(0, error -> {
             unconfirmed.remove(lock);
-            var isValid = error == Errors.NONE && leader.nowMs() < lock.untilMs();
+            var isValid = error == Errors.NONE && leader.nowMs() < lock.untilMs()
+                    && !refused.contains(delivery.ranges().getFirst().first());
             if (!isValid && !isClosed()) {
                 continueFrom(LostDeliveries.takeBack(state, lock::equals));
             }

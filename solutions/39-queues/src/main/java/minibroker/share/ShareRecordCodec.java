@@ -1,5 +1,7 @@
 package minibroker.share;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,8 @@ import org.apache.kafka.common.protocol.types.Type;
  * of a state nor the last kind, and a broker that knows only that format ignores both.
  *
  * <p>A {@link LeaderLog} travels in a tagged field of ReadShareGroupState: its three offsets, and then its epochs as above.
+ * WriteShareGroupState has two for {@link SuspectHolders}: a range of the request can have its member's id in UTF-8, and a
+ * partition of the response has the int64 first offsets of the ranges that are refused.
  */
 final class ShareRecordCodec {
     /** A record, and the group to which it belongs. */
@@ -48,6 +52,7 @@ final class ShareRecordCodec {
     private static final short STATE = 1000;
     private static final short BEGINNING = 1001;
     private static final int LEADER_LOG_TAG = 10_000;               // far from those that Kafka may use one day
+    private static final int SUSPECTS_TAG = 10_001;
     private static final short VALUE_VERSION = 0;
     private static final byte NO_TAGGED_FIELDS = 0;
     private static final int RANGE_BYTES = 19;
@@ -106,6 +111,16 @@ final class ShareRecordCodec {
         var bytes = ByteBuffer.allocate(3 * Long.BYTES + log.epochs().size() * EPOCH_BYTES)
                 .putLong(log.resetOffset()).putLong(log.startOffset()).putLong(log.endOffset());
         return new RawTaggedField(LEADER_LOG_TAG, endWith(log.epochs(), bytes));
+    }
+
+    static RawTaggedField field(Lock ofSuspects) {
+        return new RawTaggedField(SUSPECTS_TAG, ofSuspects.memberId().getBytes(UTF_8));
+    }
+
+    static RawTaggedField field(List<Long> refused) {
+        var bytes = ByteBuffer.allocate(refused.size() * Long.BYTES);
+        refused.forEach(bytes::putLong);
+        return new RawTaggedField(SUSPECTS_TAG, bytes.array());
     }
 
     private static byte[] endWith(NavigableMap<Integer, Long> epochs, ByteBuffer bytes) {
@@ -172,8 +187,21 @@ final class ShareRecordCodec {
     }
 
     static Optional<LeaderLog> leaderLog(List<RawTaggedField> fields) {
-        return fields.stream().filter(field -> field.tag() == LEADER_LOG_TAG).map(field -> ByteBuffer.wrap(field.data()))
-                .map(bytes -> new LeaderLog(bytes.getLong(), bytes.getLong(), bytes.getLong(), epochs(bytes))).findAny();
+        return tagged(fields, LEADER_LOG_TAG)
+                .map(bytes -> new LeaderLog(bytes.getLong(), bytes.getLong(), bytes.getLong(), epochs(bytes)));
+    }
+
+    static Optional<Lock> lockOfSuspects(List<RawTaggedField> fields) {
+        return tagged(fields, SUSPECTS_TAG).map(bytes -> new Lock(new String(bytes.array(), UTF_8), 0));
+    }
+
+    static List<Long> refused(List<RawTaggedField> fields) {
+        return tagged(fields, SUSPECTS_TAG)
+                .map(bytes -> Stream.generate(bytes::getLong).limit(bytes.remaining() / Long.BYTES).toList()).orElse(List.of());
+    }
+
+    private static Optional<ByteBuffer> tagged(List<RawTaggedField> fields, int tag) {
+        return fields.stream().filter(field -> field.tag() == tag).map(field -> ByteBuffer.wrap(field.data())).findAny();
     }
 
     private static NavigableMap<Integer, Long> epochs(ByteBuffer rest) {

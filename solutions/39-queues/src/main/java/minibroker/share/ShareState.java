@@ -1,10 +1,10 @@
 package minibroker.share;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -106,14 +106,20 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
         return new Span(first, end);
     }
 
-    /** Returns the offsets from the first suspect that isn't paused. A last delivery comes alone. */
-    Span nextSuspects(ShareLimits limits, LongPredicate isPaused) {
-        var suspects = ranges.stream().filter(range -> isWaitingSuspect(range, limits)).toList();
-        var first = suspects.stream().flatMapToLong(range -> LongStream.range(range.first(), range.end()))
-                .filter(isPaused.negate()).findFirst().orElse(MAX_OFFSET);
-        var end = suspects.stream().filter(range -> range.end() > first && range.deliveries() + 1 >= limits.deliveries())
-                .mapToLong(alone -> Math.max(alone.first(), first + 1)).findFirst().orElse(MAX_OFFSET);
-        return new Span(first, Math.min(end, startOffset + limits.window()));
+    /**
+     * Returns the offsets from the first of the suspects with the fewest deliveries, so that an outage doesn't use up all
+     * deliveries of one record before the next is tried. A last delivery comes alone.
+     */
+    Span nextSuspects(ShareLimits limits) {
+        var windowEnd = startOffset + limits.window();
+        var suspects = ranges.stream().filter(range -> range.first() < windowEnd && isWaitingSuspect(range, limits)).toList();
+        if (suspects.isEmpty()) {
+            return new Span(MAX_OFFSET, MAX_OFFSET);
+        }
+        var next = Collections.min(suspects, Comparator.comparingInt(RecordRange::deliveries).thenComparing(RecordRange::first));
+        var end = suspects.stream().filter(range -> range.first() > next.first() && range.deliveries() > next.deliveries())
+                .mapToLong(RecordRange::first).findFirst().orElse(windowEnd);
+        return new Span(next.first(), next.deliveries() + 1 < limits.deliveries() ? end : next.first() + 1);
     }
 
     /**

@@ -94,21 +94,39 @@ public final class ShareStateHandler {
         request.topics().forEach(topic -> topic.partitions().forEach(each ->
                 states.put(new Partition(topic.topicId(), each.partition()), state(each))));
         Answers.<Partition, WriteStateResult>collect(reply, states.keySet(), (partition, then) ->
-                groups.write(request.groupId(), partition, states.get(partition), reply.guarded(error ->
-                        then.accept(new WriteStateResult().setTopicId(partition.topicId())
-                                .setPartitions(List.of(new WriteShareGroupStateResponseData.PartitionResult()
-                                        .setPartition(partition.number()).setErrorCode(error.code())))))),
+                groups.write(request.groupId(), partition, states.get(partition), suspects(states.get(partition)),
+                        reply.guarded((error, refused) -> then.accept(written(partition, error, refused)))),
                 results -> reply.reply(new WriteShareGroupStateResponse(
                         new WriteShareGroupStateResponseData().setResults(List.copyOf(results.values())))));
     }
 
     private static StoredState state(WriteShareGroupStateRequestData.PartitionData written) {
         try {
-            return new StoredState(written.stateEpoch(), written.leaderEpoch(), new ShareState(written.startOffset(),
-                    written.stateBatches().stream().map(batch -> RecordRange.stored(batch.firstOffset(), batch.lastOffset(),
-                            batch.deliveryState(), batch.deliveryCount())).toList()));
+            return new StoredState(written.stateEpoch(), written.leaderEpoch(),
+                    new ShareState(written.startOffset(), written.stateBatches().stream().map(ShareStateHandler::range).toList()));
         } catch (IllegalArgumentException e) {
             throw Errors.INVALID_REQUEST.exception(e.getMessage());
         }
+    }
+
+    private static RecordRange range(WriteShareGroupStateRequestData.StateBatch batch) {
+        var range = RecordRange.stored(batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount());
+        return ShareRecordCodec.lockOfSuspects(batch.unknownTaggedFields()).map(lock -> range.locked(lock, range.deliveries()))
+                .orElse(range);
+    }
+
+    /** A request names the member only for these. */
+    private static List<RecordRange> suspects(StoredState written) {
+        return written.state().ranges().stream().filter(range -> range.lock() != null && !range.lock().equals(Lock.UNKNOWN))
+                .toList();
+    }
+
+    private static WriteStateResult written(Partition partition, Errors error, List<Long> refused) {
+        var result = new WriteShareGroupStateResponseData.PartitionResult().setPartition(partition.number())
+                .setErrorCode(error.code());
+        if (!refused.isEmpty()) {
+            result.unknownTaggedFields().add(ShareRecordCodec.field(refused));
+        }
+        return new WriteStateResult().setTopicId(partition.topicId()).setPartitions(List.of(result));
     }
 }

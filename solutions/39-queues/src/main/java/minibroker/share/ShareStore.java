@@ -1,8 +1,8 @@
 package minibroker.share;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import minibroker.reconciliation.Partition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -17,6 +17,12 @@ public interface ShareStore {
     void read(String groupId, Partition partition, int leaderEpoch, Optional<LeaderLog> log,
             BiConsumer<Errors, StoredState> then);
 
-    /** Replaces the state. {@link WriteFencing} has the errors that are final; after any other, try again. */
-    void write(String groupId, Partition partition, StoredState state, Consumer<Errors> then);
+    /**
+     * Replaces the state. {@link WriteFencing} has the errors that are final; after any other, try again.
+     *
+     * @param suspects those of its ranges whose delivery begins with this write
+     * @param then     also gets the first offsets of the suspects that must not be sent; see {@link SuspectHolders}
+     */
+    void write(String groupId, Partition partition, StoredState state, List<RecordRange> suspects,
+            BiConsumer<Errors, List<Long>> then);
 }

@@ -4,6 +4,7 @@ import static minibroker.share.Acknowledgement.Type.ACCEPT;
 import static minibroker.share.Acknowledgement.Type.RELEASE;
 
 import java.util.List;
+import minibroker.runtime.EventLoop;
 
 /**
  * Decides how many {@link ShareState#isSuspect suspects} one worker gets in a response. One at a time is safest, but after an
@@ -13,9 +14,19 @@ final class SuspectPortion {
     private static final int ACCEPTED_PER_SUSPECT = 4;
 
     private int acceptedInARow;
+    private boolean isPaused;
 
     int size() {
-        return 1 + acceptedInARow / ACCEPTED_PER_SUSPECT;
+        return isPaused ? 0 : 1 + acceptedInARow / ACCEPTED_PER_SUSPECT;
+    }
+
+    /** Leaves the suspects to other workers for a moment, because a delivery to this one was taken back. */
+    void pause(EventLoop loop, Runnable afterwards) {
+        isPaused = true;
+        loop.schedule(StateWriter.RETRY_MS, () -> {
+            isPaused = false;
+            afterwards.run();
+        });
     }
 
     /** @param isAmongPills true if their partition may have poison pills; then others may have some, too */

@@ -101,21 +101,30 @@ class InFlightRecordsTest {
         assertThat(records.state().nextTogether(LIMITS)).isEqualTo(new Span(0, 2));
         records.acquire(ANN, 0, 2, 2);
         assertThat(records.state().nextTogether(LIMITS)).isEqualTo(new Span(4, LIMITS.window()));
-        assertThat(records.state().nextSuspects(LIMITS, _ -> false).atMost(1)).isEqualTo(new Span(2, 3));
-        assertThat(records.state().nextSuspects(LIMITS, offset -> offset == 2).atMost(1)).isEqualTo(new Span(3, 4));
-        assertThat(records.state().nextSuspects(LIMITS, _ -> true).atMost(1).hasOffsetBefore(Long.MAX_VALUE)).isFalse();
+        assertThat(records.state().nextSuspects(LIMITS)).isEqualTo(new Span(2, 3));
     }
 
     @Test
-    @DisplayName("come in a portion that ends before a last delivery")
+    @DisplayName("come in a portion of those with the fewest deliveries, and alone on their last")
     void portion() {
         var limits = new ShareLimits(5, 100);
-        var state = new ShareState(0, List.of(new RecordRange(0, 6, RecordState.AVAILABLE, 2, null),
-                new RecordRange(6, 9, RecordState.AVAILABLE, 4, null)));
+        var state = new ShareState(0, List.of(failed(0, 2, 4), failed(2, 6, 2), failed(6, 9, 3)));
 
-        assertThat(state.nextSuspects(limits, _ -> false).atMost(4)).isEqualTo(new Span(0, 4));
-        assertThat(state.nextSuspects(limits, _ -> false).atMost(50)).isEqualTo(new Span(0, 6));
-        assertThat(state.nextSuspects(limits, offset -> offset < 6).atMost(50)).isEqualTo(new Span(6, 7));
+        assertThat(state.nextSuspects(limits).atMost(3)).isEqualTo(new Span(2, 5));
+        assertThat(state.nextSuspects(limits).atMost(50)).isEqualTo(new Span(2, 6));
+        assertThat(state.truncatedTo(2).nextSuspects(limits).atMost(50)).isEqualTo(new Span(0, 1));
+    }
+
+    @Test
+    @DisplayName("don't wait for a suspect that is outside a window which has become smaller")
+    void smallerWindow() {
+        var state = new ShareState(0, List.of(failed(0, 1, 4), failed(200, 201, 2)));
+
+        assertThat(state.nextSuspects(new ShareLimits(5, 100))).isEqualTo(new Span(0, 1));
+    }
+
+    private static RecordRange failed(long first, long end, int deliveries) {
+        return new RecordRange(first, end, RecordState.AVAILABLE, deliveries, null);
     }
 
     @Test

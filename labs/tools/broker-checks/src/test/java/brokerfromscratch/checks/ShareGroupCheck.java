@@ -102,8 +102,8 @@ class ShareGroupCheck {
         var worker = queue.worker(10);
 
         assertThat(work(worker, 4, RELEASE)).containsExactly("a1", "b1", "a2", "b2");
-        assertThat(List.of(work(worker, 1, RELEASE), work(worker, 1, RELEASE))).as("each after a pause of its own")
-                .containsExactlyInAnyOrder(List.of("a3"), List.of("b3"));
+        assertThat(List.of(work(worker, 1, RELEASE), work(worker, 1, RELEASE)))
+                .containsExactly(List.of("a3"), List.of("b3"));
         queue.add("c");
         assertThat(work(worker, 1, REJECT)).containsExactly("c1");
         queue.awaitLag(0);

@@ -4,20 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.checks.ShareRequests;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A job of a share group")
 class FailingJobsCheck {
-    private final int[] sessionEpochs = new int[2];                 // by partition, because each has another leader
+    private final Map<String, int[]> sessionEpochs = new TreeMap<>();       // by partition, because each has another leader
     private SimulatedQueue queue;
 
     @Test
-    @DisplayName("pauses before its third delivery, which comes alone at first, and new jobs pass it")
+    @DisplayName("gets its third delivery alone at first, and new jobs pass it")
     void thirdDelivery() {
         begin(5);
         queue.write(0, 2);
@@ -25,8 +29,6 @@ class FailingJobsCheck {
         release(0, 1);
         assertThat(fetch(0, 0)).containsExactly("0x2", "1x2");
         release(0, 1);
-        assertThat(fetch(0, 0)).as("during the pause").isEmpty();
-        queue.cluster.simulation.runFor(1_000);
         queue.write(0, 2);
 
         assertThat(fetch(0, 0)).containsExactly("2x1", "3x1");
@@ -46,7 +48,6 @@ class FailingJobsCheck {
         acknowledge(0, 4, 5, AcknowledgeType.RELEASE);
 
         IntStream.range(6, 10).forEach(this::acceptAlone);
-        queue.cluster.simulation.runFor(1_000);
         assertThat(fetch(0, 0)).containsExactly("4x4");
     }
 
@@ -62,8 +63,51 @@ class FailingJobsCheck {
     }
 
     @Test
-    @DisplayName("gets its last delivery immediately if the limit is two, even while another broker has one in flight")
+    @DisplayName("gets its last delivery immediately, even while another worker has one from another broker")
     void lastDelivery() {
+        failOnceOnEachBroker();
+
+        assertThat(fetch(0, 0)).containsExactly("0x2");
+        assertThat(fetch("other", 1, 0)).containsExactly("0x2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    @DisplayName("doesn't join another broker's last delivery in one poll, and loses no delivery by that")
+    void oneBrokerAtATime(int first) {
+        failOnceOnEachBroker();
+        assertThat(fetch(first, 0)).containsExactly("0x2");
+
+        assertThat(fetch(1 - first, 0)).isEmpty();
+
+        acknowledge(first, 0, 0, AcknowledgeType.ACCEPT);
+        assertThat(fetch(1 - first, 3_000)).containsExactly("0x2");
+    }
+
+    @Test
+    @DisplayName("goes to another worker if the first holds another broker's last delivery, and that one still gets new jobs")
+    void refusedWorker() {
+        failOnceOnEachBroker();
+        assertThat(fetch(0, 0)).containsExactly("0x2");
+        assertThat(fetch(1, 0)).isEmpty();
+
+        assertThat(fetch("other", 1, 0)).containsExactly("0x2");
+        queue.write(1, 1);
+        assertThat(fetch(1, 0)).containsExactly("1x1");
+    }
+
+    @Test
+    @DisplayName("gets its last delivery when the lock ends that its worker had from a broker that is gone")
+    void deadLeader() {
+        failOnceOnEachBroker();
+        assertThat(fetch(0, 0)).containsExactly("0x2");
+        queue.leader(0).machine.kill();
+        queue.cluster.simulation.runFor(30_000);
+
+        assertThat(fetch(1, 3_000)).containsExactly("0x2");
+    }
+
+    private void failOnceOnEachBroker() {
         begin(2);
         assertThat(queue.leader(0)).isNotSameAs(queue.leader(1));
         for (int partition : List.of(0, 1)) {
@@ -71,8 +115,6 @@ class FailingJobsCheck {
             assertThat(fetch(partition, 3_000)).containsExactly("0x1");
             release(partition, 0);
         }
-
-        assertThat(List.of(fetch(0, 0), fetch(1, 0))).containsOnly(List.of("0x2"));
     }
 
     private void begin(int deliveries) {
@@ -87,7 +129,6 @@ class FailingJobsCheck {
             assertThat(fetch(0, 3_000)).hasSize(jobs);
             release(0, jobs - 1);
         }
-        queue.cluster.simulation.runFor(1_000);
     }
 
     private void acceptAlone(int offset) {
@@ -96,7 +137,11 @@ class FailingJobsCheck {
     }
 
     private List<String> fetch(int partition, int maxWaitMs) {
-        var request = queue.requests(partition).fetch("member", sessionEpochs[partition]++, 10, List.of())
+        return fetch("member", partition, maxWaitMs);
+    }
+
+    private List<String> fetch(String member, int partition, int maxWaitMs) {
+        var request = queue.requests(partition).fetch(member, nextEpoch(member, partition), 10, List.of())
                 .setMaxWaitMs(maxWaitMs);
         return ShareRequests.acquired(queue.askOnce(queue.leader(partition), request));
     }
@@ -107,6 +152,10 @@ class FailingJobsCheck {
 
     private void acknowledge(int partition, long first, long last, AcknowledgeType type) {
         queue.askOnce(queue.leader(partition), queue.requests(partition)
-                .acknowledge("member", sessionEpochs[partition]++, List.of(ShareRequests.batch(first, last, type))));
+                .acknowledge("member", nextEpoch("member", partition), List.of(ShareRequests.batch(first, last, type))));
+    }
+
+    private int nextEpoch(String member, int partition) {
+        return sessionEpochs.computeIfAbsent(member, _ -> new int[2])[partition]++;
     }
 }
