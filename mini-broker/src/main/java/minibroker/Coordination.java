@@ -34,17 +34,25 @@ sealed interface Coordination permits CoordinationAlone, CoordinationByRaft, Coo
     /** Returns this broker's place in the cluster, with its view of the metadata. */
     Membership membership();
 
-    /** Begins to talk to the nodes that store the metadata. */
-    void connect(Runnable then) throws IOException;
+    /** Begins to talk to the nodes that store the metadata. ZooKeeper's client does that by itself, and its requests wait. */
+    default void connect(Runnable then) throws IOException {
+        then.run();
+    }
 
     /** Makes sure that the broker's id belongs to this process and its data directory. Otherwise the broker ends. */
-    void claimId(Runnable then);
+    default void claimId(Runnable then) {
+        membership().claimId(then);
+    }
 
     /** Gives up what an earlier process of this broker has led, because that process may have lost its last records. */
-    void forgetLeadership(Runnable then);
+    default void forgetLeadership(Runnable then) {
+        membership().forgetLeadership(then);
+    }
 
     /** Finds out the id of the cluster. The first broker of a new cluster gives it one. */
-    void agreeOnClusterId(Runnable then);
+    default void agreeOnClusterId(Runnable then) {
+        membership().agreeOnClusterId(then);
+    }
 
     /** Adds the requests of clients that only this form can answer. */
     default void addRequests(RequestTable table) {}

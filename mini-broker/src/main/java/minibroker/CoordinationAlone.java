@@ -30,11 +30,6 @@ final class CoordinationAlone implements Coordination {
     }
 
     @Override
-    public void connect(Runnable then) {
-        then.run();
-    }
-
-    @Override
     public void claimId(Runnable then) {
         then.run();
     }

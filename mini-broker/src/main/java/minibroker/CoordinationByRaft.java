@@ -82,21 +82,6 @@ final class CoordinationByRaft implements Coordination {
     }
 
     @Override
-    public void claimId(Runnable then) {
-        membership.claimId(then);
-    }
-
-    @Override
-    public void forgetLeadership(Runnable then) {
-        membership.forgetLeadership(then);
-    }
-
-    @Override
-    public void agreeOnClusterId(Runnable then) {
-        membership.agreeOnClusterId(then);
-    }
-
-    @Override
     public void addRequests(RequestTable table) {
         table.put(ApiKeys.DESCRIBE_QUORUM, new ClusterOnlyHandler(AclOperation.DESCRIBE, journal.describeQuorum()));
         table.advertised().stream().map(line -> ApiKeys.forId(line.apiKey())).filter(api -> api != ApiKeys.API_VERSIONS)

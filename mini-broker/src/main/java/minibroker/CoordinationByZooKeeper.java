@@ -23,22 +23,6 @@ final class CoordinationByZooKeeper implements Coordination {
         return membership;
     }
 
-    /** The client of ZooKeeper connects by itself, and requests wait until it has a session. */
-    @Override
-    public void connect(Runnable then) {
-        then.run();
-    }
-
-    @Override
-    public void claimId(Runnable then) {
-        membership.claimId(then);
-    }
-
-    @Override
-    public void forgetLeadership(Runnable then) {
-        membership.forgetLeadership(then);
-    }
-
     /** The node {@code /metadata} has the id from its creation on. */
     @Override
     public void agreeOnClusterId(Runnable then) {
