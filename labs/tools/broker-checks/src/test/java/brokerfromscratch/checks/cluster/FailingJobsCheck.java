@@ -97,14 +97,18 @@ class FailingJobsCheck {
     }
 
     @Test
-    @DisplayName("gets its last delivery when the lock ends that its worker had from a broker that is gone")
-    void deadLeader() {
+    @DisplayName("waits for its only worker at most as long as a lock lasts, even if that worker renews another broker's")
+    void renewedLock() {
         failOnceOnEachBroker();
         assertThat(fetch(0, 0)).containsExactly("0x2");
-        queue.leader(0).machine.kill();
-        queue.cluster.simulation.runFor(30_000);
+        queue.cluster.simulation.runFor(20_000);
+        queue.askOnce(queue.leader(0), queue.requests(0).acknowledge("member", nextEpoch("member", 0),
+                List.of(ShareRequests.batch(0, 0, AcknowledgeType.RENEW))).setIsRenewAck(true));
+        assertThat(fetch(1, 0)).isEmpty();
 
-        assertThat(fetch(1, 3_000)).containsExactly("0x2");
+        queue.cluster.simulation.runFor(11_000);
+
+        assertThat(fetch(1, 0)).containsExactly("0x2");
     }
 
     private void failOnceOnEachBroker() {
