@@ -217,7 +217,7 @@
     <dependency>
       <!-- this one and the next have the versions that Kafka's own jars use -->
       <groupId>org.apache.logging.log4j</groupId>
-      <artifactId>log4j-slf4j-impl</artifactId>
+      <artifactId>log4j-slf4j2-impl</artifactId>
       <version>2.25.4</version>
     </dependency>
     <dependency>
