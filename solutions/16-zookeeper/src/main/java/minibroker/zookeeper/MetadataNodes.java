@@ -17,7 +17,8 @@ import minibroker.metadata.MetadataRecordCodec;
 
 /**
  * Converts an image to nodes. Brokers read only {@code /metadata}, because a single read cannot see half of a change. The same
- * transaction writes a readable copy at Kafka's paths, for people and ZooKeeper's shell. If that doesn't fit, it follows later.
+ * transaction writes a readable copy at Kafka's paths, for people and ZooKeeper's shell. If that doesn't fit, it follows later,
+ * without the fence, so it can be stale until a change notices that and writes it again.
  *
  * <pre>
  *   /metadata                                    format int32 (1), the writer's id int32, each record with its length int32
@@ -33,6 +34,7 @@ record MetadataNodes(MetadataRecordCodec codec, int writerId) {
     private static final int FORMAT = 1;
     private static final int OP_BYTES = 48;                     // of a request that creates a node, without path and data
     private static final int FAILURE_BYTES = 100;               // what failed brokers can add to the records of a partition
+    private static final int FAILURE_BYTES_PER_REPLICA = 30;    // the same, if it has many replicas
 
     byte[] encode(MetadataImage image) {
         var packet = new Packet().int32(FORMAT).int32(writerId);
@@ -65,10 +67,10 @@ record MetadataNodes(MetadataRecordCodec codec, int writerId) {
         return ops;
     }
 
-    /** Returns the size that {@code /metadata} can reach if all brokers fail. */
+    /** Estimates the size that {@code /metadata} reaches if all brokers fail. */
     long largestSizeInBytes(MetadataImage image) {
-        var partitions = image.topics().values().stream().mapToLong(topic -> topic.partitions().size()).sum();
-        return encode(image).length + FAILURE_BYTES * partitions;
+        return encode(image).length + image.topics().values().stream().flatMap(topic -> topic.partitions().values().stream())
+                .mapToLong(partition -> Math.max(FAILURE_BYTES, FAILURE_BYTES_PER_REPLICA * partition.replicas().size())).sum();
     }
 
     static long sizeInBytes(List<Op> ops, String root) {

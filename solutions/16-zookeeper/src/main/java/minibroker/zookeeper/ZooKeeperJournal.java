@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * The journal of a cluster with ZooKeeper: a record is committed when the image in {@code /metadata} contains it.
  *
  * <pre>
- *   propose ──▶ one transaction: is the epoch the latest? has /metadata the version that we have read? set all nodes
+ *   propose ──▶ one transaction: is the epoch the latest? has /metadata the version that we have read? set it
  *   whenCommitted ◀── replace the image ◀── read /metadata ◀── done, rejected, or no response
  * </pre>
  *
@@ -190,7 +190,7 @@ final class ZooKeeperJournal implements MetadataJournal {
                 zooKeeper.tryEach(readable);
             }
             if (needsRepair) {
-                LOG.warn("somebody else has changed the nodes of topics in ZooKeeper, which has no effect; writing them again");
+                LOG.warn("the readable nodes in ZooKeeper differ from /metadata, which has no effect; writing them again");
                 MetadataNodes.readable(stored.image()).forEach((path, text) ->
                         zooKeeper.tryEach(List.of(Op.create(path, text), Op.set(path, text, Op.ANY_VERSION))));
             }
