@@ -157,7 +157,7 @@ public final class ShareFetchHandler {
                     metrics.count(result == Errors.NONE ? all.get() : List.of());
                     answer.accept(result);
                 }));
-                sessions.find(owner).ifPresent(session -> session.portion.acknowledged(all.get(), share.get().mayHavePills()));
+                sessions.find(owner).ifPresent(session -> session.portion.acknowledged(all.get()));
             }
         }, then);
     }

@@ -1,8 +1,9 @@
 package minibroker.share;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -34,14 +35,13 @@ final class SharePartition {
     private final Partitions.Hosted hosted;
     private final StateWriter writer;
     private final SkippedRecords skipped;
-    private final List<Lock> unconfirmed = new ArrayList<>();       // these never expire, because they may be taken back
+    private final Map<Lock, RecordRange> unconfirmed = new LinkedHashMap<>();   // never expire, as they may be taken back
     private List<Long> refused = List.of();                         // first offsets of suspects, in the last write
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
     private Span together;                                          // likewise
     private Span suspects;                                          // likewise
-    private long aloneUntilOffset;                                  // a portion of suspects before it has failed
     private int stateEpoch;
     private boolean isReading;
     private boolean hasReportedDisk;
@@ -113,7 +113,7 @@ final class SharePartition {
     }
 
     private void write(Consumer<Errors> then) {
-        var beginning = state.ranges().stream().filter(range -> unconfirmed.contains(range.lock()) && isSuspect(range)).toList();
+        var beginning = unconfirmed.values().stream().filter(this::isSuspect).toList();
         var stored = new StoredState(stateEpoch, hosted.leaderEpoch(), state);
         leader.store().write(groupId, partition, stored, beginning, (error, refusedOffsets) -> {
             refused = refusedOffsets;
@@ -144,13 +144,7 @@ final class SharePartition {
 
     /** Must be called after each change of the records. */
     private void changed() {
-        var before = state == null ? List.<RecordRange>of() : state.ranges();
         state = records.state();
-        for (var range : before) {
-            if (range.lock() != null && isSuspect(range)) {
-                watchForPills(range);
-            }
-        }
         together = state.nextTogether(options.limits());
         suspects = state.nextSuspects(options.limits());
         var firstExpiryMs = state.locks().mapToLong(Lock::untilMs).min().orElse(Long.MAX_VALUE);
@@ -165,21 +159,8 @@ final class SharePartition {
         }
     }
 
-    /** A worker that meets a poison pill fails on all of its records, or on the rest. A delivery taken back hasn't failed. */
-    private void watchForPills(RecordRange portion) {
-        Predicate<RecordRange> hasFailed = now -> now.state() == RecordState.AVAILABLE && now.deliveries() == portion.deliveries();
-        if (portion.size() > 1 && state.count(portion.end() - 2, portion.end(), hasFailed) == 2) {
-            aloneUntilOffset = state.endOffset();
-        }
-    }
-
     private boolean isSuspect(RecordRange acquired) {
         return ShareState.isSuspect(acquired.deliveries(), options.limits());
-    }
-
-    /** Returns true while suspects come alone, because a portion of them has failed. */
-    boolean mayHavePills() {
-        return state != null && state.startOffset() < aloneUntilOffset;
     }
 
     // ---- delivering ----
@@ -212,8 +193,7 @@ final class SharePartition {
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset)
-                ? suspects.atMost(mayHavePills() ? Math.min(1, portion) : portion) : together;
+        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? suspects.atMost(portion) : together;
         var delivery = next.hasOffsetBefore(upToOffset) ? acquire(newLock(memberId), next, room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
@@ -251,12 +231,12 @@ final class SharePartition {
 
     /** Reports true when the delivery is stored. If it cannot be stored, or is refused, it is taken back. */
     void confirm(Delivery delivery, Consumer<Boolean> then) {
-        var lock = delivery.ranges().get(0).lock();
-        unconfirmed.add(lock);
+        var range = delivery.ranges().getFirst();
+        var lock = range.lock();
+        unconfirmed.put(lock, range);
         writer.store(0, error -> {
             unconfirmed.remove(lock);
-            var isValid = error == Errors.NONE && leader.nowMs() < lock.untilMs()
-                    && !refused.contains(delivery.ranges().getFirst().first());
+            var isValid = error == Errors.NONE && leader.nowMs() < lock.untilMs() && !refused.contains(range.first());
             if (!isValid && !isClosed()) {
                 continueFrom(LostDeliveries.takeBack(state, lock::equals));
             }
@@ -307,7 +287,7 @@ final class SharePartition {
 
     private void expireLocks(long nowMs) {
         cancelTimer();
-        release(lock -> lock.untilMs() <= nowMs && !unconfirmed.contains(lock));
+        release(lock -> lock.untilMs() <= nowMs && !unconfirmed.containsKey(lock));
     }
 
     /** Releases the records of a member whose session has ended. */

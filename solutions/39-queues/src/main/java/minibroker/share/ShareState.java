@@ -123,11 +123,11 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     }
 
     /**
-     * Returns true from the third delivery on, and from the second if the limit is below five. Such a record may crash each
-     * worker (a poison pill), and would use up the deliveries of others.
+     * Returns true for a record's last two deliveries, but never for its first. Such a record may crash each worker (a poison
+     * pill), and would use up the deliveries of others.
      */
     static boolean isSuspect(int delivery, ShareLimits limits) {
-        return delivery >= Math.min(limits.deliveries() < 5 ? 2 : 3, limits.deliveries());
+        return delivery >= Math.max(2, limits.deliveries() - 1);
     }
 
     private static boolean isWaitingSuspect(RecordRange range, ShareLimits limits) {

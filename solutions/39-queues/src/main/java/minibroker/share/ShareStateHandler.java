@@ -102,8 +102,8 @@ public final class ShareStateHandler {
 
     private static StoredState state(WriteShareGroupStateRequestData.PartitionData written) {
         try {
-            return new StoredState(written.stateEpoch(), written.leaderEpoch(),
-                    new ShareState(written.startOffset(), written.stateBatches().stream().map(ShareStateHandler::range).toList()));
+            return new StoredState(written.stateEpoch(), written.leaderEpoch(), new ShareState(written.startOffset(),
+                    written.stateBatches().stream().map(ShareStateHandler::range).toList()));
         } catch (IllegalArgumentException e) {
             throw Errors.INVALID_REQUEST.exception(e.getMessage());
         }

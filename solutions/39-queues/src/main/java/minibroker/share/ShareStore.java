@@ -20,7 +20,7 @@ public interface ShareStore {
     /**
      * Replaces the state. {@link WriteFencing} has the errors that are final; after any other, try again.
      *
-     * @param suspects those of its ranges whose delivery begins with this write
+     * @param suspects the first range of each delivery of suspects that begins with this write
      * @param then     also gets the first offsets of the suspects that must not be sent; see {@link SuspectHolders}
      */
     void write(String groupId, Partition partition, StoredState state, List<RecordRange> suspects,

@@ -18,8 +18,20 @@ import minibroker.share.ShareRecord.StateOf;
  * only. Kafka has no such rule.
  */
 final class SuspectHolders {
-    /** @param untilMs when the lock expires, in case its leader fails and never reports that */
-    private record Held(Partition partition, RecordRange range, long untilMs) {}
+    private static final int HAND_OVER_MS = 1_000;
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final int NO_LEADER = -1;
+
+    /**
+     * @param untilMs    when the lock expires, in case its leader fails and never reports that
+     * @param handOverMs when the leader must leave the worker to another broker that was refused. One fetch can acknowledge a
+     *                   suspect and take the next, so otherwise a leader could keep the worker forever
+     */
+    private record Held(Partition partition, RecordRange range, long untilMs, long handOverMs) {
+        Held handedOverAt(long ms) {
+            return new Held(partition, range, untilMs, ms);
+        }
+    }
 
     private final Map<Partition, StateOf> stored;
     private final Map<String, Held> byMember = new LinkedHashMap<>();
@@ -29,16 +41,22 @@ final class SuspectHolders {
         this.stored = stored;
     }
 
-    /** Notes who gets these suspects. Returns the first offsets of those whose member still holds another broker's. */
+    /** Notes who gets these suspects, and returns the first offsets of those that must not be sent. */
     List<Long> admit(Partition partition, List<RecordRange> suspects, MetadataImage image, long nowMs, int lockMs) {
-        byMember.values().removeIf(held -> held.untilMs <= nowMs);
+        byMember.values().removeIf(held -> held.untilMs <= nowMs || leaderOf(held.partition, image) == NO_LEADER);
         var refused = new ArrayList<Long>();
         for (var range : suspects) {
-            var held = byMember.get(range.lock().memberId());
-            if (held != null && leaderOf(held.partition, image) != leaderOf(partition, image) && isAcquired(held)) {
+            var memberId = range.lock().memberId();
+            var held = byMember.get(memberId);
+            var isSameLeader = held != null && leaderOf(held.partition, image) == leaderOf(partition, image);
+            if (isSameLeader && held.handOverMs <= nowMs) {
                 refused.add(range.first());
+                byMember.put(memberId, held.handedOverAt(NEVER));
+            } else if (held != null && !isSameLeader && isAcquired(held)) {
+                refused.add(range.first());
+                byMember.put(memberId, held.handedOverAt(Math.min(held.handOverMs, nowMs + HAND_OVER_MS)));
             } else {
-                byMember.put(range.lock().memberId(), new Held(partition, range, nowMs + lockMs));
+                byMember.put(memberId, new Held(partition, range, nowMs + lockMs, isSameLeader ? held.handOverMs : NEVER));
             }
         }
         return refused;
@@ -53,6 +71,6 @@ final class SuspectHolders {
 
     private static int leaderOf(Partition partition, MetadataImage image) {
         return image.partition(partition.topicId(), partition.number()).flatMap(image::partition).map(PartitionRecord::leader)
-                .orElse(-1);
+                .orElse(NO_LEADER);
     }
 }

@@ -11,7 +11,7 @@ import minibroker.runtime.EventLoop;
  * outage all records are suspects, and each would cost a poll. So the portion grows for as long as the worker succeeds.
  */
 final class SuspectPortion {
-    private static final int ACCEPTED_PER_SUSPECT = 4;
+    private static final int ACCEPTED_PER_SUSPECT = 16;
 
     private int acceptedInARow;
     private boolean isPaused;
@@ -29,10 +29,9 @@ final class SuspectPortion {
         });
     }
 
-    /** @param isAmongPills true if their partition may have poison pills; then others may have some, too */
-    void acknowledged(List<Acknowledgement> all, boolean isAmongPills) {
+    /** Starts over if the last record is released, because a worker that meets a poison pill fails on the rest, too. */
+    void acknowledged(List<Acknowledgement> all) {
         var accepted = all.stream().filter(each -> each.type() == ACCEPT).mapToLong(each -> each.end() - each.first()).sum();
-        var startsOver = isAmongPills || all.getLast().type() == RELEASE;
-        acceptedInARow = startsOver ? 0 : Math.clamp(acceptedInARow + accepted, 0, Integer.MAX_VALUE);
+        acceptedInARow = all.getLast().type() == RELEASE ? 0 : Math.clamp(acceptedInARow + accepted, 0, Integer.MAX_VALUE);
     }
 }

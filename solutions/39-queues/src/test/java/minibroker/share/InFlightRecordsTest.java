@@ -92,7 +92,7 @@ class InFlightRecordsTest {
     }
 
     @Test
-    @DisplayName("get their third delivery alone, and let others pass")
+    @DisplayName("get their last delivery alone, and let others pass")
     void thirdDeliveryIsAlone() {
         for (int i = 0; i < 2; i++) {
             records.acquire(ANN, 2, 4, 2);
@@ -108,7 +108,7 @@ class InFlightRecordsTest {
     @DisplayName("come in a portion of those with the fewest deliveries, and alone on their last")
     void portion() {
         var limits = new ShareLimits(5, 100);
-        var state = new ShareState(0, List.of(failed(0, 2, 4), failed(2, 6, 2), failed(6, 9, 3)));
+        var state = new ShareState(0, List.of(failed(0, 2, 4), failed(2, 6, 3), failed(6, 9, 4)));
 
         assertThat(state.nextSuspects(limits).atMost(3)).isEqualTo(new Span(2, 5));
         assertThat(state.nextSuspects(limits).atMost(50)).isEqualTo(new Span(2, 6));
@@ -118,7 +118,7 @@ class InFlightRecordsTest {
     @Test
     @DisplayName("don't wait for a suspect that is outside a window which has become smaller")
     void smallerWindow() {
-        var state = new ShareState(0, List.of(failed(0, 1, 4), failed(200, 201, 2)));
+        var state = new ShareState(0, List.of(failed(0, 1, 4), failed(200, 201, 3)));
 
         assertThat(state.nextSuspects(new ShareLimits(5, 100))).isEqualTo(new Span(0, 1));
     }

@@ -21,51 +21,34 @@ class FailingJobsCheck {
     private SimulatedQueue queue;
 
     @Test
-    @DisplayName("gets its third delivery alone at first, and new jobs pass it")
-    void thirdDelivery() {
-        begin(5);
-        queue.write(0, 2);
-        assertThat(fetch(0, 3_000)).containsExactly("0x1", "1x1");
-        release(0, 1);
-        assertThat(fetch(0, 0)).containsExactly("0x2", "1x2");
-        release(0, 1);
+    @DisplayName("gets its last but one delivery alone at first, and new jobs pass it")
+    void lastButOne() {
+        failThreeTimes(2);
         queue.write(0, 2);
 
         assertThat(fetch(0, 0)).containsExactly("2x1", "3x1");
         acknowledge(0, 2, 3, AcknowledgeType.ACCEPT);
 
-        assertThat(fetch(0, 0)).containsExactly("0x3");
+        assertThat(fetch(0, 0)).containsExactly("0x4");
     }
 
     @Test
     @DisplayName("comes in growing portions after an outage, and alone again once a portion has failed")
     void portions() {
-        begin(5);
-        failTwice(10);
-        IntStream.range(0, 4).forEach(this::acceptAlone);
+        failThreeTimes(20);
+        IntStream.range(0, 16).forEach(this::acceptAlone);
 
-        assertThat(fetch(0, 0)).containsExactly("4x3", "5x3");
-        acknowledge(0, 4, 5, AcknowledgeType.RELEASE);
+        assertThat(fetch(0, 0)).containsExactly("16x4", "17x4");
+        acknowledge(0, 16, 17, AcknowledgeType.RELEASE);
 
-        IntStream.range(6, 10).forEach(this::acceptAlone);
-        assertThat(fetch(0, 0)).containsExactly("4x4");
-    }
-
-    @Test
-    @DisplayName("is kept apart from its second delivery if the limit is low")
-    void lowLimit() {
-        begin(4);
-        queue.write(0, 2);
-        assertThat(fetch(0, 3_000)).containsExactly("0x1", "1x1");
-        release(0, 1);
-
-        assertThat(fetch(0, 0)).containsExactly("0x2");
+        IntStream.range(18, 20).forEach(this::acceptAlone);
+        assertThat(fetch(0, 0)).containsExactly("16x5");
     }
 
     @Test
     @DisplayName("gets its last delivery immediately, even while another worker has one from another broker")
     void lastDelivery() {
-        failOnceOnEachBroker();
+        failOnceOnEachBroker(1);
 
         assertThat(fetch(0, 0)).containsExactly("0x2");
         assertThat(fetch("other", 1, 0)).containsExactly("0x2");
@@ -75,7 +58,7 @@ class FailingJobsCheck {
     @ValueSource(ints = {0, 1})
     @DisplayName("doesn't join another broker's last delivery in one poll, and loses no delivery by that")
     void oneBrokerAtATime(int first) {
-        failOnceOnEachBroker();
+        failOnceOnEachBroker(1);
         assertThat(fetch(first, 0)).containsExactly("0x2");
 
         assertThat(fetch(1 - first, 0)).isEmpty();
@@ -87,7 +70,7 @@ class FailingJobsCheck {
     @Test
     @DisplayName("goes to another worker if the first holds another broker's last delivery, and that one still gets new jobs")
     void refusedWorker() {
-        failOnceOnEachBroker();
+        failOnceOnEachBroker(1);
         assertThat(fetch(0, 0)).containsExactly("0x2");
         assertThat(fetch(1, 0)).isEmpty();
 
@@ -99,7 +82,7 @@ class FailingJobsCheck {
     @Test
     @DisplayName("waits for its only worker at most as long as a lock lasts, even if that worker renews another broker's")
     void renewedLock() {
-        failOnceOnEachBroker();
+        failOnceOnEachBroker(1);
         assertThat(fetch(0, 0)).containsExactly("0x2");
         queue.cluster.simulation.runFor(20_000);
         queue.askOnce(queue.leader(0), queue.requests(0).acknowledge("member", nextEpoch("member", 0),
@@ -111,13 +94,28 @@ class FailingJobsCheck {
         assertThat(fetch(1, 0)).containsExactly("0x2");
     }
 
-    private void failOnceOnEachBroker() {
+    @Test
+    @DisplayName("gets a worker whom another broker would keep busy with last deliveries")
+    void handOver() {
+        failOnceOnEachBroker(2);
+        assertThat(fetch(0, 0)).containsExactly("0x2");
+        assertThat(fetch(1, 0)).isEmpty();
+        queue.cluster.simulation.runFor(1_000);
+
+        var acceptAndFetch = queue.requests(0)
+                .fetch("member", nextEpoch("member", 0), 10, List.of(ShareRequests.batch(0, 0, AcknowledgeType.ACCEPT)));
+        assertThat(ShareRequests.acquired(queue.askOnce(queue.leader(0), acceptAndFetch))).isEmpty();
+
+        assertThat(fetch(1, 0)).containsExactly("0x2");
+    }
+
+    private void failOnceOnEachBroker(int jobs) {
         begin(2);
         assertThat(queue.leader(0)).isNotSameAs(queue.leader(1));
         for (int partition : List.of(0, 1)) {
-            queue.write(partition, 1);
-            assertThat(fetch(partition, 3_000)).containsExactly("0x1");
-            release(partition, 0);
+            queue.write(partition, jobs);
+            assertThat(fetch(partition, 3_000)).hasSize(jobs);
+            release(partition, jobs - 1);
         }
     }
 
@@ -127,16 +125,17 @@ class FailingJobsCheck {
         queue.join();
     }
 
-    private void failTwice(int jobs) {
+    private void failThreeTimes(int jobs) {
+        begin(5);
         queue.write(0, jobs);
-        for (int delivery = 1; delivery <= 2; delivery++) {
+        for (int delivery = 1; delivery <= 3; delivery++) {
             assertThat(fetch(0, 3_000)).hasSize(jobs);
             release(0, jobs - 1);
         }
     }
 
     private void acceptAlone(int offset) {
-        assertThat(fetch(0, 0)).containsExactly(offset + "x3");
+        assertThat(fetch(0, 0)).containsExactly(offset + "x4");
         acknowledge(0, offset, offset, AcknowledgeType.ACCEPT);
     }
 
@@ -145,7 +144,7 @@ class FailingJobsCheck {
     }
 
     private List<String> fetch(String member, int partition, int maxWaitMs) {
-        var request = queue.requests(partition).fetch(member, nextEpoch(member, partition), 10, List.of())
+        var request = queue.requests(partition).fetch(member, nextEpoch(member, partition), 100, List.of())
                 .setMaxWaitMs(maxWaitMs);
         return ShareRequests.acquired(queue.askOnce(queue.leader(partition), request));
     }
