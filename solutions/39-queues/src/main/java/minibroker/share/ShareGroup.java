@@ -54,7 +54,7 @@ final class ShareGroup implements Group {
     private final NavigableMap<String, Member> members = new TreeMap<>();
     private final Map<String, Beginning> beginnings = new TreeMap<>();
     private final NavigableMap<Partition, StateOf> states = new TreeMap<>();
-    private final SuspectHolders suspectHolders = new SuspectHolders(states);
+    final SuspectHolders suspectHolders = new SuspectHolders(states);
     private Subscriptions subscriptions = Subscriptions.NONE;
     private Hash lastHash = new Hash(Subscriptions.NONE, Map.of(), 0);
     private Epoch epoch;                                            // null until the group exists
@@ -125,10 +125,6 @@ final class ShareGroup implements Group {
 
     private static long heapBytes(String topic, Beginning beginningOrNull) {
         return beginningOrNull == null ? 0 : HEAP_BYTES_PER_OBJECT * (4L + beginningOrNull.ends().size()) + topic.length();
-    }
-
-    SuspectHolders suspectHolders() {
-        return suspectHolders;
     }
 
     boolean exists() {

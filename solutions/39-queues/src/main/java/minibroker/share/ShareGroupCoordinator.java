@@ -222,7 +222,7 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
             then.accept(error, List.of());
             return;
         }
-        var refused = suspects.isEmpty() ? List.<Long>of() : groups.get(groupId).suspectHolders().admit(partition, suspects,
+        var refused = suspects.isEmpty() ? List.<Long>of() : groups.get(groupId).suspectHolders.admit(partition, suspects,
                 image(), TimeUnit.NANOSECONDS.toMillis(env.clock().nanos()),
                 setting(groupId, ShareGroupSettings.RECORD_LOCK_DURATION_MS));
         append(groupId, List.of(stateOf(groupId, partition).with(state)), result -> then.accept(result, refused));

@@ -19,10 +19,6 @@ record ShareOptions(MetadataImage image, ShareLimits limits, int lockMs, boolean
                 configuration.group(image, groupId, ShareGroupSettings.AUTO_OFFSET_RESET));
     }
 
-    boolean isCurrent(MetadataImage now) {
-        return image == now;
-    }
-
     /** Returns where {@code share.auto.offset.reset} would let the group begin in this log now. */
     long firstOffset(PartitionLog log, long wallMs) throws IOException {
         var back = ShareGroupSettings.resetDuration(reset);

@@ -72,7 +72,7 @@ final class SharePartition {
     }
 
     private void followSettings() {
-        if (options == null || !options.isCurrent(leader.image())) {
+        if (options == null || options.image() != leader.image()) {
             options = leader.options(groupId);
             if (records != null) {
                 continueFrom(state);
@@ -177,8 +177,8 @@ final class SharePartition {
     }
 
     /**
-     * Locks records for a member. The caller must {@link #confirm} the result before it sends it. Suspects wait until no
-     * other records are available, and for a response that has nothing else.
+     * Locks records for a member. The caller must {@link #confirm} the result before it sends it. Suspects need a response
+     * that has nothing else. Other records go first until the window is nearly full, because then only a few would fit each time.
      */
     Optional<Delivery> acquire(String memberId, Room room, int portion) throws IOException {
         if (!prepare()) {
@@ -193,7 +193,9 @@ final class SharePartition {
             changed();
         }
         var upToOffset = upToOffset(offsets);
-        var next = room.isUnused() && !together.hasOffsetBefore(upToOffset) ? suspects.atMost(portion) : together;
+        var nextPortion = state.portion(suspects, room.isUnused() ? portion : 0);
+        var othersGoFirst = together.hasOffsetBefore(upToOffset) && !state.isNearlyFull(options.limits());
+        var next = othersGoFirst || !nextPortion.hasOffsetBefore(upToOffset) ? together : nextPortion;
         var delivery = next.hasOffsetBefore(upToOffset) ? acquire(newLock(memberId), next, room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {

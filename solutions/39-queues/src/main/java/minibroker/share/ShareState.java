@@ -1,6 +1,5 @@
 package minibroker.share;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -29,10 +28,6 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     record Span(long first, long end) {
         boolean hasOffsetBefore(long offset) {
             return first < Math.min(end, offset);
-        }
-
-        Span atMost(int offsets) {
-            return new Span(first, Math.min(end, first + offsets));
         }
     }
 
@@ -82,6 +77,11 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
         return ranges.isEmpty() ? startOffset : ranges.get(ranges.size() - 1).end();
     }
 
+    /** Returns true if less than a quarter of the window is left for new records. */
+    boolean isNearlyFull(ShareLimits limits) {
+        return endOffset() - startOffset > limits.window() * 3L / 4;
+    }
+
     /** Returns the state in which all records from {@code offset} on are new. */
     ShareState truncatedTo(long offset) {
         return new ShareState(Math.min(startOffset, offset), ranges.stream().filter(range -> range.first() < offset)
@@ -112,14 +112,33 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
      */
     Span nextSuspects(ShareLimits limits) {
         var windowEnd = startOffset + limits.window();
-        var suspects = ranges.stream().filter(range -> range.first() < windowEnd && isWaitingSuspect(range, limits)).toList();
-        if (suspects.isEmpty()) {
-            return new Span(MAX_OFFSET, MAX_OFFSET);
+        return ranges.stream().filter(range -> range.first() < windowEnd && isWaitingSuspect(range, limits))
+                .min(Comparator.comparingInt(RecordRange::deliveries).thenComparing(RecordRange::first))
+                .map(next -> new Span(next.first(),
+                        next.deliveries() + 1 < limits.deliveries() ? Math.min(windowEnd, endOfEquals(next)) : next.first() + 1))
+                .orElse(new Span(MAX_OFFSET, MAX_OFFSET));
+    }
+
+    /** Returns the next offset of an available record that has another delivery count than these. */
+    private long endOfEquals(RecordRange available) {
+        var end = available.end();
+        for (var range : ranges) {
+            var isOther = range.state() == RecordState.AVAILABLE && range.deliveries() != available.deliveries();
+            end = range.first() == end && !isOther ? range.end() : end;
         }
-        var next = Collections.min(suspects, Comparator.comparingInt(RecordRange::deliveries).thenComparing(RecordRange::first));
-        var end = suspects.stream().filter(range -> range.first() > next.first() && range.deliveries() > next.deliveries())
-                .mapToLong(RecordRange::first).findFirst().orElse(windowEnd);
-        return new Span(next.first(), next.deliveries() + 1 < limits.deliveries() ? end : next.first() + 1);
+        return end;
+    }
+
+    /**
+     * Returns the first {@code size} offsets of the {@link #nextSuspects suspects}, or more if those have failed without a
+     * neighbour. Such a record is probably no victim of a poison pill, and a poll for each would hold up new records.
+     */
+    Span portion(Span suspects, int size) {
+        var neighbours = ranges.stream()
+                .filter(range -> range.first() >= suspects.first && range.state() == RecordState.AVAILABLE && range.size() > 1)
+                .mapToLong(RecordRange::first).findFirst().orElse(MAX_OFFSET);
+        var end = size == 0 ? suspects.first : Math.max(suspects.first + size, neighbours);
+        return new Span(suspects.first, Math.min(end, suspects.end));
     }
 
     /**

@@ -110,9 +110,19 @@ class InFlightRecordsTest {
         var limits = new ShareLimits(5, 100);
         var state = new ShareState(0, List.of(failed(0, 2, 4), failed(2, 6, 3), failed(6, 9, 4)));
 
-        assertThat(state.nextSuspects(limits).atMost(3)).isEqualTo(new Span(2, 5));
-        assertThat(state.nextSuspects(limits).atMost(50)).isEqualTo(new Span(2, 6));
-        assertThat(state.truncatedTo(2).nextSuspects(limits).atMost(50)).isEqualTo(new Span(0, 1));
+        assertThat(state.portion(state.nextSuspects(limits), 3)).isEqualTo(new Span(2, 5));
+        assertThat(state.portion(state.nextSuspects(limits), 50)).isEqualTo(new Span(2, 6));
+        assertThat(state.portion(state.truncatedTo(2).nextSuspects(limits), 50)).isEqualTo(new Span(0, 1));
+    }
+
+    @Test
+    @DisplayName("come together if each has failed without a neighbour, unless the worker gets none")
+    void scattered() {
+        var state = new ShareState(0, List.of(failed(0, 1, 3), done(1, 10), failed(10, 11, 3), done(11, 20), failed(20, 30, 3)));
+        var suspects = state.nextSuspects(new ShareLimits(5, 100));
+
+        assertThat(state.portion(suspects, 1)).isEqualTo(new Span(0, 20));
+        assertThat(state.portion(suspects, 0)).isEqualTo(new Span(0, 0));
     }
 
     @Test
@@ -121,6 +131,10 @@ class InFlightRecordsTest {
         var state = new ShareState(0, List.of(failed(0, 1, 4), failed(200, 201, 3)));
 
         assertThat(state.nextSuspects(new ShareLimits(5, 100))).isEqualTo(new Span(0, 1));
+    }
+
+    private static RecordRange done(long first, long end) {
+        return new RecordRange(first, end, RecordState.ACKNOWLEDGED, 1, null);
     }
 
     private static RecordRange failed(long first, long end, int deliveries) {

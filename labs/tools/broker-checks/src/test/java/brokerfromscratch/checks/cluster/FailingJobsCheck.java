@@ -21,13 +21,25 @@ class FailingJobsCheck {
     private SimulatedQueue queue;
 
     @Test
-    @DisplayName("gets its last but one delivery alone at first, and new jobs pass it")
-    void lastButOne() {
+    @DisplayName("gets its second-to-last delivery alone at first, and new jobs pass it")
+    void secondToLast() {
         failThreeTimes(2);
         queue.write(0, 2);
 
         assertThat(fetch(0, 0)).containsExactly("2x1", "3x1");
         acknowledge(0, 2, 3, AcknowledgeType.ACCEPT);
+
+        assertThat(fetch(0, 0)).containsExactly("0x4");
+    }
+
+    @Test
+    @DisplayName("goes before new jobs when it leaves them less than a quarter of the window")
+    void nearlyFullWindow() {
+        failThreeTimes(1);
+        queue.write(0, 1_500);
+        IntStream.range(0, 15).forEach(_ -> assertThat(fetch(0, 0)).hasSize(100));
+        acknowledge(0, 1, 1_500, AcknowledgeType.ACCEPT);
+        queue.write(0, 1);
 
         assertThat(fetch(0, 0)).containsExactly("0x4");
     }
