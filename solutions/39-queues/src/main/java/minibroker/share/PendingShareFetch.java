@@ -64,7 +64,7 @@ final class PendingShareFetch implements Purgatory.Waiting {
         this.session = session;
         this.reply = reply;
         this.partitions = new ArrayList<>(session.partitions);
-        Collections.rotate(partitions, -request.shareSessionEpoch());          // so that each partition is first in turn
+        Collections.rotate(partitions, -session.fetches++);                    // so that each partition is first in turn
     }
 
     void begin() {

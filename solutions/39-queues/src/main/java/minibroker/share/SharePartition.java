@@ -42,6 +42,7 @@ final class SharePartition {
     private ShareState state;                                       // of the records, after their last change
     private Span together;                                          // likewise
     private Span suspects;                                          // likewise
+    private boolean wereSuspectsLast;                               // in the previous delivery
     private int stateEpoch;
     private boolean isReading;
     private boolean hasReportedDisk;
@@ -178,7 +179,8 @@ final class SharePartition {
 
     /**
      * Locks records for a member. The caller must {@link #confirm} the result before it sends it. Suspects need a response
-     * that has nothing else. Other records go first until the window is nearly full, because then only a few would fit each time.
+     * that has nothing else, so they alternate with other records. They go first when the window is nearly full, because then
+     * only a few new records would fit each time.
      */
     Optional<Delivery> acquire(String memberId, Room room, int portion) throws IOException {
         if (!prepare()) {
@@ -194,13 +196,12 @@ final class SharePartition {
         }
         var upToOffset = upToOffset(offsets);
         var nextPortion = state.portion(suspects, room.isUnused() ? portion : 0);
-        var othersGoFirst = together.hasOffsetBefore(upToOffset) && !state.isNearlyFull(options.limits());
+        var othersGoFirst = wereSuspectsLast && together.hasOffsetBefore(upToOffset) && !state.isNearlyFull(options.limits());
         var next = othersGoFirst || !nextPortion.hasOffsetBefore(upToOffset) ? together : nextPortion;
         var delivery = next.hasOffsetBefore(upToOffset) ? acquire(newLock(memberId), next, room, upToOffset)
                 : Optional.<Delivery>empty();
-        if (state != before) {
-            storeIfNot(before);
-        }
+        delivery.ifPresent(taken -> wereSuspectsLast = isSuspect(taken.ranges().getFirst()));
+        storeIfNot(before);
         return delivery;
     }
 

@@ -72,12 +72,10 @@ final class ShareReader {
         if (slice.isEmpty()) {
             return Optional.empty();
         }
-        try {
+        try (var _ = slice.get().file()) {
             return acquire(slice.get(), lock, room);
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        } finally {
-            slice.get().file().release();
         }
     }
 

@@ -28,6 +28,7 @@ public final class ShareSessions {
         /** The next response lists these even without records: they are new in the session, or had an error. */
         final Set<Partition> toList = new LinkedHashSet<>();
         final SuspectPortion portion = new SuspectPortion();
+        int fetches;                                                // the epoch also counts acknowledgements
         private final String connectionId;
         private int expectedEpoch;
 

@@ -142,11 +142,11 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
     }
 
     /**
-     * Returns true for a record's last two deliveries, but never for its first. Such a record may crash each worker (a poison
-     * pill), and would use up the deliveries of others.
+     * Returns true for a record's last delivery, and for the one before if the limit is at least five. Such a record may crash
+     * each worker (a poison pill), and would use up the deliveries of others.
      */
     static boolean isSuspect(int delivery, ShareLimits limits) {
-        return delivery >= Math.max(2, limits.deliveries() - 1);
+        return delivery >= (limits.deliveries() < 5 ? limits.deliveries() : limits.deliveries() - 1);
     }
 
     private static boolean isWaitingSuspect(RecordRange range, ShareLimits limits) {

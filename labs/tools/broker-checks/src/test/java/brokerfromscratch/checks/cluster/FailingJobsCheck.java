@@ -21,27 +21,27 @@ class FailingJobsCheck {
     private SimulatedQueue queue;
 
     @Test
-    @DisplayName("gets its second-to-last delivery alone at first, and new jobs pass it")
+    @DisplayName("gets its second-to-last delivery alone at first, and alternates with new jobs")
     void secondToLast() {
-        failThreeTimes(2);
+        failThreeTimes(3);
         queue.write(0, 2);
 
-        assertThat(fetch(0, 0)).containsExactly("2x1", "3x1");
-        acknowledge(0, 2, 3, AcknowledgeType.ACCEPT);
-
-        assertThat(fetch(0, 0)).containsExactly("0x4");
+        acceptAlone(0);
+        assertThat(fetch(0, 0)).containsExactly("3x1", "4x1");
+        acceptAlone(1);
     }
 
     @Test
     @DisplayName("goes before new jobs when it leaves them less than a quarter of the window")
     void nearlyFullWindow() {
-        failThreeTimes(1);
+        failThreeTimes(3);
+        IntStream.range(0, 3).forEach(offset -> assertThat(fetch(0, 0)).containsExactly(offset + "x4"));
         queue.write(0, 1_500);
         IntStream.range(0, 15).forEach(_ -> assertThat(fetch(0, 0)).hasSize(100));
-        acknowledge(0, 1, 1_500, AcknowledgeType.ACCEPT);
-        queue.write(0, 1);
+        acknowledge(0, 0, 1_502, AcknowledgeType.RELEASE);
 
-        assertThat(fetch(0, 0)).containsExactly("0x4");
+        assertThat(fetch(0, 0)).containsExactly("0x5");
+        assertThat(fetch(0, 0)).containsExactly("1x5");
     }
 
     @Test

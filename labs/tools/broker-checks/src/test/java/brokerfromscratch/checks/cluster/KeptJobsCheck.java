@@ -45,7 +45,7 @@ class KeptJobsCheck {
     }
 
     @Test
-    @DisplayName("gets each last delivery in a response of its own, and only when its partition has no other job")
+    @DisplayName("gets each last delivery in a response of its own")
     void poisonPill() {
         write(0, 2);
         write(1, 2);
@@ -54,7 +54,20 @@ class KeptJobsCheck {
         write(1, 1);
 
         assertThat(Stream.generate(this::fetch).limit(5))
-                .containsExactly(List.of("0x2"), List.of("1x2"), List.of("2x1"), List.of("0x2"), List.of("1x2"));
+                .containsExactly(List.of("0x2"), List.of("1x2"), List.of("0x2"), List.of("2x1"), List.of("1x2"));
+    }
+
+    @Test
+    @DisplayName("begins with each partition in turn, even if its worker acknowledges in requests of their own")
+    void rotation() {
+        write(0, 2);
+        write(1, 1);
+        var first = requests.fetch("member", 0, 1, List.of());
+        first.topics().iterator().next().partitions().add(new FetchPartition().setPartitionIndex(1));
+        assertThat(ShareRequests.acquired(broker.ask(2, first))).containsExactly("0x1");
+        broker.ask(2, requests.acknowledge("member", 1, List.of(ShareRequests.batch(0, 0, AcknowledgeType.ACCEPT))));
+
+        assertThat(ShareRequests.acquired(broker.ask(2, requests.fetch("member", 2, 1, List.of())))).containsExactly("0x1");
     }
 
     @Test
