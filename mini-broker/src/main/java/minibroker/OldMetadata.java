@@ -90,7 +90,7 @@ final class OldMetadata {
     }
 
     private static boolean isOld(StorageFile firstSegment) throws IOException {
-        try {
+        try (firstSegment) {
             var bytes = ByteBuffer.allocate((int) Math.min(firstSegment.size(), FIRST_BATCH_BYTES));
             firstSegment.read(bytes, 0);
             if (!BatchValidator.inspect(bytes.flip(), 0, bytes.limit()).isWhole()) {
@@ -98,8 +98,6 @@ final class OldMetadata {
             }
             var value = BatchRecords.of(bytes, 0).iterator().next().value();
             return value != null && value.hasRemaining() && value.get() == REGISTER_BROKER;
-        } finally {
-            firstSegment.release();
         }
     }
 

@@ -46,7 +46,7 @@ record Salvage(boolean isOnlyCopy, long nowMs, long forcedEnd, List<DerivedState
 
     private static void copy(SoundBatches batches, LogFiles files, String name) throws IOException {
         var copy = files.storage().open(name);
-        try {
+        try (copy) {
             do {
                 copy.append(batches.bytes());
             } while (batches.next());
@@ -54,8 +54,6 @@ record Salvage(boolean isOnlyCopy, long nowMs, long forcedEnd, List<DerivedState
         } catch (IOException e) {
             files.storage().delete(name);                      // the next attempt makes another copy
             throw e;
-        } finally {
-            copy.release();
         }
     }
 
