@@ -41,9 +41,10 @@ public record NodeSettings(Map<String, String> all, Map<String, Integer> ports) 
     }
 
     /** Tests wait 15 seconds until a stopped broker is noticed, so the session must be shorter. */
+    /** A restart waits for the old session, and must take less than a test's {@code max.poll.interval.ms} of six seconds. */
     private static Map<String, String> withZooKeeper(String address) {
         return Map.of("coordination", "zookeeper", "zookeeper.connect", address + "/" + Uuid.randomUuid(),
-                "zookeeper.session.timeout.ms", "6000");
+                "zookeeper.session.timeout.ms", "3000");
     }
 
     private static NodeSettings of(int id, Map<String, String> given) throws IOException {
