@@ -54,7 +54,7 @@ public final class ClientAcceptor implements Transport.Acceptor {
         this.listener = new ListenerInfo(ListenerName.normalised(security.name()), security.protocol());
         this.table = table;
         this.passwords = new Passwords(security, shared.image());
-        this.unfinished = new UnfinishedLogins(shared.loop(), shared.clock(), shared.heapBytes());
+        this.unfinished = new UnfinishedLogins(shared.loop(), shared.clock(), shared.heapBytes(), security.usesTls());
     }
 
     @Override

@@ -13,34 +13,42 @@ import minibroker.runtime.EventLoop;
  * Single bytes are no step, and the time in which this broker computes does not count.
  *
  * <p>The time for a step shrinks with each connection that loses its place, and grows with each that finishes. So a crowd of slow
- * clients gets seconds, but a long queue of idle connections passes quickly. Loop thread only.
+ * clients gets seconds, but a long queue of idle connections passes quickly.
+ *
+ * <p>The oldest quarter keeps its places until the timeout. Otherwise, clients that are too slow would reconnect and push each
+ * other out forever, and none of them would finish. Loop thread only.
  */
 final class UnfinishedLogins {
     static final long TIMEOUT_MS = 30_000;
-    static final long LONGEST_STEP_MS = 3_000;
+    /** The default of {@code socket.connection.setup.timeout.ms}: Java's client waits that long for a new connection. */
+    static final long LONGEST_STEP_MS = 10_000;
     static final long SHORTEST_STEP_MS = 250;
-    /** The TLS engine, the largest message of a handshake, and an incomplete record. */
-    private static final int HEAP_BYTES_EACH = 64 << 10;
+    /** The objects of a connection and its small buffer, with room to spare. */
+    static final int BYTES_WITHOUT_TLS = 16 << 10;
+    /** Also the TLS engine, the largest message of a handshake, and an incomplete record. */
+    private static final int BYTES_WITH_TLS = 64 << 10;
 
     private record Login(BooleanSupplier isFinished, EventLoop.Timer timeout, long lastStepNanos) {}
 
     private final EventLoop loop;
     private final Clock clock;
     private final long most;
+    private final long keptPlaces;
     private final Map<Caller, Login> oldestFirst = new LinkedHashMap<>();
     private double stepMs = LONGEST_STEP_MS;
 
-    UnfinishedLogins(EventLoop loop, Clock clock, long heapBytes) {
+    UnfinishedLogins(EventLoop loop, Clock clock, long heapBytes, boolean hasTls) {
         this.loop = loop;
         this.clock = clock;
-        this.most = Math.max(1, heapBytes / HEAP_BYTES_EACH);
+        this.most = Math.max(1, heapBytes / (hasTls ? BYTES_WITH_TLS : BYTES_WITHOUT_TLS));
+        this.keptPlaces = most / 4;
     }
 
     /** Returns true if one more connection fits. For that, it may close an idle one. */
     boolean makeRoom() {
         if (oldestFirst.size() >= most) {
-            var nowNanos = clock.nanos();
-            oldestFirst.keySet().stream().filter(caller -> isFinished(caller) || idleMs(caller, nowNanos) >= stepMs).findFirst()
+            oldestFirst.keySet().stream().skip(keptPlaces)
+                    .filter(caller -> isFinished(caller) || idleMs(caller) >= stepMs).findFirst()
                     .ifPresent(caller -> giveUp(caller, "it does not continue its handshake or login, and others wait"));
         }
         return oldestFirst.size() < most;
@@ -63,7 +71,7 @@ final class UnfinishedLogins {
 
     void finish(Caller caller) {
         remove(caller);
-        stepMs = Math.min(LONGEST_STEP_MS, stepMs + (double) LONGEST_STEP_MS / most);
+        stepMs = Math.min(LONGEST_STEP_MS, stepMs + (double) LONGEST_STEP_MS / (most - keptPlaces));
     }
 
     void remove(Caller caller) {
@@ -78,7 +86,7 @@ final class UnfinishedLogins {
             finish(caller);
         } else {
             remove(caller);
-            stepMs = Math.max(SHORTEST_STEP_MS, stepMs - (double) LONGEST_STEP_MS / most);
+            stepMs = Math.max(SHORTEST_STEP_MS, stepMs - (double) LONGEST_STEP_MS / (most - keptPlaces));
             caller.refuse(why);
         }
     }
@@ -87,8 +95,8 @@ final class UnfinishedLogins {
         return oldestFirst.get(caller).isFinished().getAsBoolean();
     }
 
-    private long idleMs(Caller caller, long nowNanos) {
+    private long idleMs(Caller caller) {
         return TimeUnit.NANOSECONDS.toMillis(
-                Math.min(nowNanos - oldestFirst.get(caller).lastStepNanos(), caller.connection().nanosSinceHandshakeStep()));
+                Math.min(clock.nanos() - oldestFirst.get(caller).lastStepNanos(), caller.connection().nanosSinceHandshakeStep()));
     }
 }

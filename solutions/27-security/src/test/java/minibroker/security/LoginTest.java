@@ -139,7 +139,27 @@ class LoginTest {
             listener.connect();
         }
 
-        assertThat(idle).allMatch(client -> client.isClosed);
+        assertThat(idle.subList(TestListener.MOST_UNFINISHED / 4, idle.size())).allMatch(client -> client.isClosed);
+    }
+
+    @Test
+    @DisplayName("that is among the oldest can finish slowly, however many others lose their place")
+    void oldestFinish() {
+        var crowd = fillListener();
+        for (var step : ALICE) {
+            simulation.runFor(UnfinishedLogins.LONGEST_STEP_MS);
+            for (int i = 0; i < 2 * TestListener.MOST_UNFINISHED; i++) {
+                simulation.runFor(UnfinishedLogins.SHORTEST_STEP_MS / TestListener.MOST_UNFINISHED);
+                assertThat(listener.makeRoom()).isTrue();
+                listener.connect();
+            }
+            crowd.getFirst().send(List.of(step));
+        }
+
+        crowd.getFirst().send(List.of(REQUEST));
+
+        assertThat(crowd.getLast().isClosed).isTrue();
+        assertThat(listener.served).containsExactly("alice");
     }
 
     private List<TestListener.Client> fillListener() {

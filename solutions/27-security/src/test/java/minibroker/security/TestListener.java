@@ -76,7 +76,8 @@ final class TestListener {
         var table = new RequestTable().put(ApiKeys.HEARTBEAT, note).put(ApiKeys.API_VERSIONS, note)
                 .put(ApiKeys.PRODUCE, new ThrottleHandler(server.loop(), clock, () -> image, 10_000, note))
                 .put(ApiKeys.FETCH, new ThrottleHandler(server.loop(), clock, () -> image, 10_000, TestListener::fetch));
-        var shared = new ClientAcceptor.Shared(server.loop(), clock, () -> image, null, MOST_UNFINISHED << 16);
+        var shared = new ClientAcceptor.Shared(server.loop(), clock, () -> image, null,
+                (long) MOST_UNFINISHED * UnfinishedLogins.BYTES_WITHOUT_TLS);
         acceptor = new ClientAcceptor(shared, security, table);
         try {
             server.env().transport().listen(server.address(PORT), 1 << 20, acceptor);

@@ -55,6 +55,7 @@ class OrdinaryUseCheck {
     private static String address;
     private static String loginAddress;
     private static Admin admin;
+    private static int earlierWarnings;
 
     @BeforeAll
     static void start(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws Exception {
@@ -70,7 +71,9 @@ class OrdinaryUseCheck {
 
     @AfterEach
     void hasNotWarned() throws Exception {
-        assertThat(warningsOf(broker)).isEmpty();
+        var warnings = warningsOf(broker).skip(earlierWarnings).toList();
+        earlierWarnings += warnings.size();
+        assertThat(warnings).isEmpty();
     }
 
     @AfterAll
