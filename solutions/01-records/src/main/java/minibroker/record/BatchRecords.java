@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -14,7 +13,6 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
@@ -38,46 +36,25 @@ public final class BatchRecords {
      * memory. The iterators throw {@link MalformedBatchException} if the records are malformed.
      */
     public static Iterable<Record> of(ByteBuffer buffer, int position) {
-        var header = BatchHeader.read(buffer, position);
-        if (header.codec() == 0) {
-            return () -> new RecordReader(buffer, position);
-        }
-        var bytes = buffer.slice(position, header.sizeInBytes());
-        return () -> new DecompressingIterator(MemoryRecords.readableRecords(bytes).batchIterator().next());
+        return () -> open(buffer, position, Integer.MAX_VALUE);
     }
 
     /**
-     * Returns the batch at {@code position} without its compression. Its CRC is not computed again, so the result is only good
-     * for {@link #of}.
+     * Does the same as {@link #of} for a client's batch of any size. Closing the iterator releases the codec's memory.
      *
-     * @param maxBytes the memory that its records may take, however small they were compressed
-     * @throws MalformedBatchException if they take more, or cannot be unpacked
+     * @param maxRecordBytes a record that decompresses to more than this counts as malformed
      */
-    public static ByteBuffer unpacked(ByteBuffer buffer, int position, int maxBytes) {
+    public static CloseableIterator<Record> open(ByteBuffer buffer, int position, int maxRecordBytes) {
         var header = BatchHeader.read(buffer, position);
-        var bytes = buffer.slice(position, header.sizeInBytes());
         if (header.codec() == 0) {
-            return bytes;
+            return CloseableIterator.wrap(new RecordReader(buffer, position));
         }
-        var records = guarded(() -> unpackedRecords(bytes, maxBytes));
-        return ByteBuffer.allocate(BatchFormat.HEADER_BYTES + records.length)
-                .put(0, bytes, 0, BatchFormat.HEADER_BYTES)
-                .put(BatchFormat.HEADER_BYTES, records)
-                .putInt(BatchFormat.BATCH_LENGTH, BatchFormat.HEADER_BYTES + records.length - BatchFormat.UNCOUNTED_BYTES)
-                .putShort(BatchFormat.ATTRIBUTES, (short) (header.attributes() & ~BatchFormat.CODEC_MASK));
+        var batch = kafkaBatch(buffer.slice(position, header.sizeInBytes()));
+        return new DecompressingIterator(guarded(() -> batch.streamingIterator(BufferSupplier.NO_CACHING, maxRecordBytes)));
     }
 
-    private static byte[] unpackedRecords(ByteBuffer batch, int maxBytes) {
-        var compressed = (DefaultRecordBatch) MemoryRecords.readableRecords(batch).batchIterator().next();
-        try (var unpacking = compressed.recordInputStream(BufferSupplier.NO_CACHING)) {
-            var records = unpacking.readNBytes(maxBytes);
-            if (unpacking.read() >= 0) {
-                throw new IOException("its records take more than " + maxBytes + " bytes");
-            }
-            return records;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static DefaultRecordBatch kafkaBatch(ByteBuffer bytes) {
+        return (DefaultRecordBatch) MemoryRecords.readableRecords(bytes).batchIterator().next();
     }
 
     /**
@@ -109,8 +86,7 @@ public final class BatchRecords {
 
     /** Compresses the records of a batch into {@code to}, but stops when that has more than {@code maxBytes}. */
     private static void compress(ByteBuffer batch, CompressionType codec, ByteBufferOutputStream to, int maxBytes) {
-        var from = (DefaultRecordBatch) MemoryRecords.readableRecords(batch).batchIterator().next();
-        try (var records = new DecompressedRecords(from.recordInputStream(BufferSupplier.NO_CACHING), batch.limit());
+        try (var records = new DecompressedRecords(kafkaBatch(batch).recordInputStream(BufferSupplier.NO_CACHING), batch.limit());
                 var compressing = Compression.of(codec).build().wrapForOutput(to, BatchFormat.CURRENT_MAGIC)) {
             var piece = new byte[PIECE_BYTES];
             for (int size = records.read(piece); size >= 0 && to.position() <= maxBytes; size = records.read(piece)) {
@@ -132,8 +108,7 @@ public final class BatchRecords {
      */
     public static Optional<RecordSummary> find(ByteBuffer buffer, int position, Predicate<RecordSummary> wanted) {
         var header = BatchHeader.read(buffer, position);
-        var bytes = buffer.slice(position, header.sizeInBytes());
-        var batch = (DefaultRecordBatch) MemoryRecords.readableRecords(bytes).batchIterator().next();
+        var batch = kafkaBatch(buffer.slice(position, header.sizeInBytes()));
         return guarded(() -> {
             try (var records = new DecompressedRecords(batch.recordInputStream(BufferSupplier.NO_CACHING),
                     header.sizeInBytes())) {
@@ -172,13 +147,8 @@ public final class BatchRecords {
     }
 
     /** Adapts the iterator of kafka-clients. */
-    private static final class DecompressingIterator implements Iterator<Record> {
-        private final CloseableIterator<org.apache.kafka.common.record.internal.Record> records;
-
-        DecompressingIterator(RecordBatch batch) {
-            this.records = guarded(() -> batch.streamingIterator(BufferSupplier.NO_CACHING));
-        }
-
+    private record DecompressingIterator(CloseableIterator<org.apache.kafka.common.record.internal.Record> records)
+            implements CloseableIterator<Record> {
         @Override
         public boolean hasNext() {
             var more = guarded(records::hasNext);
@@ -192,6 +162,11 @@ public final class BatchRecords {
         public Record next() {
             var record = guarded(records::next);
             return new Record(record.offset(), record.timestamp(), record.key(), record.value(), headersOf(record));
+        }
+
+        @Override
+        public void close() {
+            records.close();
         }
 
         private static List<RecordHeader> headersOf(org.apache.kafka.common.record.internal.Record record) {

@@ -3,7 +3,7 @@ package minibroker.record;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.BitSet;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.TimestampType;
@@ -42,22 +42,33 @@ public final class CompactedBatch {
     }
 
     /**
-     * Returns a batch with some of its records.
+     * Returns the batch at {@code position} with some of its records. They are copied one at a time, because a small batch can
+     * decompress to more than the heap.
      *
-     * @param records         at least one, in order
+     * @param kept            the indexes of the records that stay; at least one
      * @param deleteHorizonMs when the tombstones among them may be removed. It takes the place of the base timestamp, and the
      *     timestamps of the records are stored relative to it
+     * @param maxBytes        the memory for one decompressed record, and as much for the result
+     * @throws MalformedBatchException if either needs more
      */
-    public static ByteBuffer of(BatchHeader batch, List<Record> records, long deleteHorizonMs) {
-        var bytes = new ByteBufferOutputStream(batch.sizeInBytes() + Long.BYTES * records.size());       // deltas may grow
+    public static ByteBuffer of(ByteBuffer buffer, int position, BitSet kept, long deleteHorizonMs, int maxBytes) {
+        var batch = BatchHeader.read(buffer, position);
+        var bytes = new ByteBufferOutputStream(batch.sizeInBytes());
         var codec = Compression.of(CompressionType.forId(batch.codec())).build();
         var timestamps = batch.isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;
         try (var builder = new MemoryRecordsBuilder(bytes, BatchFormat.CURRENT_MAGIC, codec, timestamps, batch.baseOffset(),
                 batch.maxTimestamp(), batch.producerId(), batch.producerEpoch(), batch.baseSequence(), batch.isTransactional(),
-                batch.isControl(), batch.partitionLeaderEpoch(), Integer.MAX_VALUE, deleteHorizonMs)) {
-            for (var record : records) {
-                builder.appendUncheckedWithOffset(record.offset(), new SimpleRecord(
-                        record.timestampMs(), record.key(), record.value(), headersOf(record)));
+                batch.isControl(), batch.partitionLeaderEpoch(), Integer.MAX_VALUE, deleteHorizonMs);
+                var records = BatchRecords.open(buffer, position, maxBytes)) {
+            for (int index = 0; index < kept.length(); index++) {
+                var record = records.next();
+                if (kept.get(index)) {
+                    builder.appendUncheckedWithOffset(record.offset(), new SimpleRecord(
+                            record.timestampMs(), record.key(), record.value(), headersOf(record)));
+                }
+                if (bytes.position() > maxBytes) {
+                    throw new MalformedBatchException("the compacted batch takes more than " + maxBytes + " bytes");
+                }
             }
             builder.overrideLastOffset(batch.lastOffset());
             return builder.build().buffer();

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
@@ -33,7 +36,7 @@ class CompactedBatchTest {
             var random = new Random(seed);
             var batch = KafkaBatches.batch(random.nextInt(1000), codec, KafkaBatches.randomRecords(random));
             var kept = new ArrayList<Record>();
-            for (var record : BatchRecords.of(BatchRecords.unpacked(batch, 0, 1 << 20), 0)) {
+            for (var record : BatchRecords.of(batch, 0)) {
                 if (random.nextInt(3) == 0) {
                     kept.add(record);
                 }
@@ -46,9 +49,11 @@ class CompactedBatchTest {
 
     private static ByteBuffer compacted(ByteBuffer batch, List<Record> kept) {
         var hasTombstones = kept.stream().anyMatch(record -> record.value() == null);
+        var indexes = new BitSet();
+        kept.forEach(record -> indexes.set((int) (record.offset() - BatchHeader.read(batch, 0).baseOffset())));
         return kept.isEmpty() ? CompactedBatch.empty(batch, 0)
-                : CompactedBatch.of(BatchHeader.read(batch, 0), kept,
-                        hasTombstones ? NOW_MS + DELETE_RETENTION_MS : CompactedBatch.NO_DELETE_HORIZON);
+                : CompactedBatch.of(batch, 0, indexes,
+                        hasTombstones ? NOW_MS + DELETE_RETENTION_MS : CompactedBatch.NO_DELETE_HORIZON, 1 << 20);
     }
 
     private static ByteBuffer kafkas(ByteBuffer batch, List<Record> kept) {
@@ -63,9 +68,48 @@ class CompactedBatchTest {
     void bounded() {
         var bomb = KafkaBatches.batch(0, CompressionType.GZIP, new SimpleRecord(new byte[1 << 20]));
 
-        assertThat(BatchRecords.unpacked(bomb, 0, 2 << 20).remaining()).isGreaterThan(1 << 20);
-        assertThatExceptionOfType(MalformedBatchException.class).isThrownBy(() -> BatchRecords.unpacked(bomb, 0, 1 << 20))
-                .withMessageContaining("more than 1048576 bytes");
+        try (var enough = BatchRecords.open(bomb, 0, 2 << 20); var tooLittle = BatchRecords.open(bomb, 0, 1 << 20)) {
+            assertThat(enough.next().value().remaining()).isEqualTo(1 << 20);
+            assertThatExceptionOfType(MalformedBatchException.class).isThrownBy(tooLittle::next).withMessageContaining("1048576");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = CompressionType.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    @DisplayName("may decompress to more than the memory that it gets, if each record fits")
+    void largerThanMemory(CompressionType codec) {
+        var batch = KafkaBatches.batch(0, codec, records(100, () -> new byte[50_000]));
+
+        var compacted = CompactedBatch.of(batch, 0, first(99), CompactedBatch.NO_DELETE_HORIZON, 1 << 20);
+
+        assertThat(BatchRecords.of(compacted, 0)).hasSize(99).allMatch(record -> record.value().remaining() == 50_000);
+        assertThatExceptionOfType(MalformedBatchException.class)
+                .isThrownBy(() -> CompactedBatch.of(batch, 0, first(99), CompactedBatch.NO_DELETE_HORIZON, 49_999));
+    }
+
+    @Test
+    @DisplayName("is given up when it outgrows its memory")
+    void largeResult() {
+        var random = new Random(1);
+        var batch = KafkaBatches.batch(0, CompressionType.GZIP, records(100, () -> {
+            var value = new byte[1_000];
+            random.nextBytes(value);
+            return value;
+        }));
+
+        assertThatExceptionOfType(MalformedBatchException.class)
+                .isThrownBy(() -> CompactedBatch.of(batch, 0, first(99), CompactedBatch.NO_DELETE_HORIZON, 50_000))
+                .withMessageContaining("more than 50000 bytes");
+    }
+
+    private static SimpleRecord[] records(int count, Supplier<byte[]> values) {
+        return Stream.generate(values).limit(count).map(value -> new SimpleRecord(NOW_MS, value)).toArray(SimpleRecord[]::new);
+    }
+
+    private static BitSet first(int count) {
+        var indexes = new BitSet();
+        indexes.set(0, count);
+        return indexes;
     }
 
     private static final class KeepOnly extends RecordFilter {

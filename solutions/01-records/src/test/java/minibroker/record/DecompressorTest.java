@@ -3,6 +3,8 @@ package minibroker.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -10,8 +12,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +113,11 @@ class DecompressorTest {
     }
 
     private static ByteBuffer consumed(ByteBuffer batch) {
-        return BatchRecords.unpacked(batch, 0, Decompressor.MAX_BYTES).position(BatchFormat.HEADER_BYTES);
+        var received = (DefaultRecordBatch) MemoryRecords.readableRecords(batch).batchIterator().next();
+        try (var records = received.recordInputStream(BufferSupplier.NO_CACHING)) {
+            return ByteBuffer.wrap(records.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -26,11 +26,11 @@ import minibroker.record.Record;
  * <p>Between two calls, the log may grow, be compacted, or lose its oldest segments. Missing offsets are skipped. The caller
  * must stop reading when the log is deleted or closed.
  *
- * <p>Memory: the bytes of one call, and one decompressed batch. Event-loop thread only. Kafka: {@code CoordinatorLoaderImpl}.
+ * <p>Memory: the bytes of one call, and one decompressed record. Event-loop thread only. Kafka: {@code CoordinatorLoaderImpl}.
  */
 public final class LogReader {
-    /** The limit for a decompressed batch: half of what all batches of a producer use together ({@code buffer.memory}). */
-    private static final int MAX_UNPACKED_BYTES = 16 << 20;
+    /** The limit for a decompressed record: half of what all batches of a producer use together ({@code buffer.memory}). */
+    private static final int MAX_RECORD_BYTES = 16 << 20;
 
     /** Receives the batches in order, including control batches and batches without records. */
     @FunctionalInterface
@@ -95,7 +95,10 @@ public final class LogReader {
     private int visit(ByteBuffer bytes, int position, BatchVisitor visitor) throws IOException {
         var header = BatchHeader.read(bytes, position);
         try {
-            visitor.visit(header, BatchRecords.of(BatchRecords.unpacked(bytes, position, MAX_UNPACKED_BYTES), 0));
+            if (header.codec() != 0) {
+                BatchRecords.find(bytes, position, _ -> false);        // throws if reading all of it would block the loop
+            }
+            visitor.visit(header, () -> BatchRecords.open(bytes, position, MAX_RECORD_BYTES));
         } catch (MalformedBatchException e) {
             throw new IOException("%s cannot be read at offset %d: %s".formatted(log, nextOffset, e.getMessage()), e);
         }

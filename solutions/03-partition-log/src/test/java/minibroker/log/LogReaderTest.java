@@ -71,7 +71,7 @@ class LogReaderTest {
     }
 
     @Test
-    @DisplayName("reads compressed batches, and refuses one that unpacks to more than a broker can hold")
+    @DisplayName("reads compressed batches, and refuses one with a huge record, or one that would block the loop")
     void compressed() {
         world.with().restart();                        // segments that a large batch fits into
         world.append(zipped(1000, 10));
@@ -80,8 +80,10 @@ class LogReaderTest {
         while (readSome(reader, 200)) {}
         assertThat(seen).isEqualTo(offsets(0, 11));
 
-        world.append(zipped(9 << 20, 2));
-        assertThatThrownBy(() -> readSome(new LogReader(world.log(), 11, 13), 200)).hasMessageContaining("cannot be read at offset 11");
+        world.append(zipped(17 << 20, 1));
+        world.append(zipped(9 << 20, 8));
+        assertThatThrownBy(() -> readSome(new LogReader(world.log(), 11, 12), 200)).hasMessageContaining("cannot be read at offset 11");
+        assertThatThrownBy(() -> readSome(new LogReader(world.log(), 12, 20), 200)).hasMessageContaining("cannot be read at offset 12");
     }
 
     private boolean readSome(LogReader reader, int maxBytes) {

@@ -3,6 +3,7 @@ package minibroker.compaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import minibroker.log.PartitionLog;
@@ -48,7 +49,7 @@ final class BatchCleaner {
      * @param endOffset        exclusive: where the part that can be compacted ends
      * @param everywhere       how far all replicas are compacted
      * @param maxMapBytes      memory for keys
-     * @param maxBatchBytes    memory for the records of one compressed batch
+     * @param maxBatchBytes    memory for one decompressed record, and as much for a compacted batch
      */
     BatchCleaner(PartitionLog log, long firstDirtyOffset, long endOffset, Compacted everywhere, long nowMs, long maxMapBytes,
             int maxBatchBytes) {
@@ -74,7 +75,7 @@ final class BatchCleaner {
         }
         for (int position = 0; position < batches.limit(); ) {
             var batch = BatchHeader.read(batches, position);
-            if (!firstPass.isObsolete(batch) && !batch.isControl() && !rememberAll(recordsOf(batches, position))) {
+            if (!firstPass.isObsolete(batch) && !batch.isControl() && !rememberAll(batches, position)) {
                 mapIsFull = true;
                 return false;
             }
@@ -83,10 +84,13 @@ final class BatchCleaner {
         return true;
     }
 
-    private boolean rememberAll(Iterable<Record> records) {
-        for (var record : records) {
-            if (record.offset() >= firstDirtyOffset && !cleaner.remember(record)) {
-                return false;
+    private boolean rememberAll(ByteBuffer batches, int position) {
+        try (var records = BatchRecords.open(batches, position, maxBatchBytes)) {
+            while (records.hasNext()) {
+                var record = records.next();
+                if (record.offset() >= firstDirtyOffset && !cleaner.remember(record)) {
+                    return false;
+                }
             }
         }
         return true;
@@ -122,12 +126,15 @@ final class BatchCleaner {
         var storedHorizon = batch.hasDeleteHorizon() ? OptionalLong.of(batch.baseTimestamp()) : OptionalLong.empty();
         var isExpired = DeleteHorizon.isExpired(storedHorizon, nowMs)
                 && everywhere.covers(batch.lastOffset(), storedHorizon.orElse(nowMs) - deleteRetentionMs);
-        var kept = new ArrayList<Record>();
+        var kept = new BitSet();
         var willExpire = false;
-        for (var record : recordsOf(batches, position)) {
-            if (keeps(batch, record, isObsolete, isExpired)) {
-                kept.add(record);
-                willExpire |= batch.isControl() ? isObsolete : record.value() == null;
+        try (var records = BatchRecords.open(batches, position, maxBatchBytes)) {
+            for (int index = 0; records.hasNext(); index++) {
+                var record = records.next();
+                if (keeps(batch, record, isObsolete, isExpired)) {
+                    kept.set(index);
+                    willExpire |= batch.isControl() ? isObsolete : record.value() == null;
+                }
             }
         }
         if (kept.isEmpty()) {
@@ -135,10 +142,10 @@ final class BatchCleaner {
         }
         var isCompacted = batch.lastOffset() < compactedEndOffset();
         var horizon = willExpire ? DeleteHorizon.next(storedHorizon, isCompacted, nowMs, deleteRetentionMs) : storedHorizon;
-        if (kept.size() == batch.recordCount() && horizon.equals(storedHorizon)) {
+        if (kept.cardinality() == batch.recordCount() && horizon.equals(storedHorizon)) {
             return batches.slice(position, batch.sizeInBytes());
         }
-        return CompactedBatch.of(batch, kept, horizon.orElse(CompactedBatch.NO_DELETE_HORIZON));
+        return CompactedBatch.of(batches, position, kept, horizon.orElse(CompactedBatch.NO_DELETE_HORIZON), maxBatchBytes);
     }
 
     private boolean keeps(BatchHeader batch, Record record, boolean isObsolete, boolean isExpired) {
@@ -150,9 +157,5 @@ final class BatchCleaner {
 
     private boolean isNeeded(BatchHeader batch) {
         return Arrays.binarySearch(neededBatches, batch.lastOffset()) >= 0;
-    }
-
-    private Iterable<Record> recordsOf(ByteBuffer batches, int position) {
-        return BatchRecords.of(BatchRecords.unpacked(batches, position, maxBatchBytes), 0);
     }
 }

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
@@ -97,20 +99,26 @@ class OrdinaryUseCheck {
         send(100_000, _ -> new ProducerRecord<>("narrow", value), "compression.type=zstd", "batch.size=262144", "linger.ms=1000");
     }
 
+    /** Kafka Connect's JSON repeats its schema in each value, and compresses about as well as these. */
     @Test
-    @DisplayName("equal values of 10 kB in a compacted topic, with zstd and the default batch size")
+    @DisplayName("values that compress a hundredfold in a compacted topic, with zstd and a batch size of 256 KiB")
     void compacted() throws Exception {
         var table = new NewTopic("table", 1, (short) 1).configs(Map.of("cleanup.policy", "compact", "segment.ms", "500",
                 "min.cleanable.dirty.ratio", "0"));
         admin.createTopics(List.of(table)).all().get();
-        var row = new ProducerRecord<>("table", new byte[1], new byte[10_000]);
+        var random = new Random(1);
+        IntFunction<ProducerRecord<byte[], byte[]>> rows = _ -> {
+            var payload = new byte[100];
+            random.nextBytes(payload);
+            return new ProducerRecord<>("table", new byte[1], Arrays.copyOf(payload, 10_000));
+        };
 
-        send(50_000, _ -> row, "compression.type=zstd", "linger.ms=1000");
+        send(50_000, rows, "compression.type=zstd", "batch.size=262144", "linger.ms=1000");
 
         try (var consumer = consumer("max.poll.records=1")) {
             consumer.assign(List.of(new TopicPartition("table", 0)));
             await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> {
-                send(1, _ -> row);                      // closes the active segment
+                send(1, rows);                          // closes the active segment
                 consumer.seekToBeginning(consumer.assignment());
                 assertThat(consumer.poll(PATIENCE)).singleElement().matches(first -> first.offset() >= 49_999);
             });
