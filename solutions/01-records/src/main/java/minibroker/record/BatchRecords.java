@@ -1,13 +1,11 @@
 package minibroker.record;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecord;
@@ -22,7 +20,7 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
  * iterator was read and keeps one record in memory at a time. {@link #find} needs even less, because it skips keys and
  * values.
  *
- * <p>{@link RecordReader} reads uncompressed batches. The others are decompressed by kafka-clients, because the formats of
+ * <p>{@link RecordReader} decodes all records. Compressed ones are first decompressed by kafka-clients, because the formats of
  * gzip, snappy, lz4 and zstd are not a subject of this course.
  */
 public final class BatchRecords {
@@ -40,21 +38,22 @@ public final class BatchRecords {
     }
 
     /**
-     * Does the same as {@link #of} for a client's batch of any size. Closing the iterator releases the codec's memory.
+     * Returns an iterator like those of {@link #of}, which can be closed early to release the codec's memory.
      *
-     * @param maxRecordBytes a record that decompresses to more than this counts as malformed
+     * @param maxRecordBytes a compressed record counts as malformed if its bytes or its decoded headers need more than this
      */
     public static CloseableIterator<Record> open(ByteBuffer buffer, int position, int maxRecordBytes) {
         var header = BatchHeader.read(buffer, position);
         if (header.codec() == 0) {
             return CloseableIterator.wrap(new RecordReader(buffer, position));
         }
-        var batch = kafkaBatch(buffer.slice(position, header.sizeInBytes()));
-        return new DecompressingIterator(guarded(() -> batch.streamingIterator(BufferSupplier.NO_CACHING, maxRecordBytes)));
+        var batch = buffer.slice(position, header.sizeInBytes());
+        return new DecompressingReader(batch, guarded(() -> decompressed(batch)), maxRecordBytes);
     }
 
-    private static DefaultRecordBatch kafkaBatch(ByteBuffer bytes) {
-        return (DefaultRecordBatch) MemoryRecords.readableRecords(bytes).batchIterator().next();
+    private static InputStream decompressed(ByteBuffer batch) {
+        var parsed = (DefaultRecordBatch) MemoryRecords.readableRecords(batch).batchIterator().next();
+        return parsed.recordInputStream(BufferSupplier.NO_CACHING);
     }
 
     /**
@@ -85,15 +84,14 @@ public final class BatchRecords {
     }
 
     /** Compresses the records of a batch into {@code to}, but stops when that has more than {@code maxBytes}. */
-    private static void compress(ByteBuffer batch, CompressionType codec, ByteBufferOutputStream to, int maxBytes) {
-        try (var records = new DecompressedRecords(kafkaBatch(batch).recordInputStream(BufferSupplier.NO_CACHING), batch.limit());
+    private static void compress(ByteBuffer batch, CompressionType codec, ByteBufferOutputStream to, int maxBytes)
+            throws IOException {
+        try (var records = new DecompressedRecords(decompressed(batch), batch.limit());
                 var compressing = Compression.of(codec).build().wrapForOutput(to, BatchFormat.CURRENT_MAGIC)) {
             var piece = new byte[PIECE_BYTES];
             for (int size = records.read(piece); size >= 0 && to.position() <= maxBytes; size = records.read(piece)) {
                 compressing.write(piece, 0, size);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -108,13 +106,10 @@ public final class BatchRecords {
      */
     public static Optional<RecordSummary> find(ByteBuffer buffer, int position, Predicate<RecordSummary> wanted) {
         var header = BatchHeader.read(buffer, position);
-        var batch = kafkaBatch(buffer.slice(position, header.sizeInBytes()));
+        var batch = buffer.slice(position, header.sizeInBytes());
         return guarded(() -> {
-            try (var records = new DecompressedRecords(batch.recordInputStream(BufferSupplier.NO_CACHING),
-                    header.sizeInBytes())) {
+            try (var records = new DecompressedRecords(decompressed(batch), header.sizeInBytes())) {
                 return find(records, header, wanted);                    // zstd holds native memory until closed
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
         });
     }
@@ -146,50 +141,17 @@ public final class BatchRecords {
         return Optional.empty();
     }
 
-    /** Adapts the iterator of kafka-clients. */
-    private record DecompressingIterator(CloseableIterator<org.apache.kafka.common.record.internal.Record> records)
-            implements CloseableIterator<Record> {
-        @Override
-        public boolean hasNext() {
-            var more = guarded(records::hasNext);
-            if (!more) {
-                records.close();
-            }
-            return more;
-        }
-
-        @Override
-        public Record next() {
-            var record = guarded(records::next);
-            return new Record(record.offset(), record.timestamp(), record.key(), record.value(), headersOf(record));
-        }
-
-        @Override
-        public void close() {
-            records.close();
-        }
-
-        private static List<RecordHeader> headersOf(org.apache.kafka.common.record.internal.Record record) {
-            var headers = new ArrayList<RecordHeader>(record.headers().length);
-            for (var header : record.headers()) {
-                var value = header.value() == null ? null : ByteBuffer.wrap(header.value());
-                headers.add(new RecordHeader(header.key(), value));
-            }
-            return headers;
-        }
-    }
-
     /**
      * Runs code of kafka-clients or a codec on bytes from a client. Anything it throws means that the bytes are malformed,
      * even an {@link Error}: snappy throws one, and it would stop the broker. Thousands of empty gzip streams in a row
      * even overflow the stack. Only a lack of memory is passed on, because it has other causes.
      */
-    static <T> T guarded(Supplier<T> step) {
+    static <T> T guarded(Callable<T> step) {
         try {
-            return step.get();
+            return step.call();
         } catch (OutOfMemoryError e) {
             throw e;
-        } catch (RuntimeException | Error e) {
+        } catch (Exception | Error e) {
             throw new MalformedBatchException("a compressed batch cannot be decompressed: " + e.getMessage(), e);
         }
     }

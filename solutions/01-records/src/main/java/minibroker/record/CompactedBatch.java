@@ -48,8 +48,8 @@ public final class CompactedBatch {
      * @param kept            the indexes of the records that stay; at least one
      * @param deleteHorizonMs when the tombstones among them may be removed. It takes the place of the base timestamp, and the
      *     timestamps of the records are stored relative to it
-     * @param maxBytes        the memory for one decompressed record, and as much for the result
-     * @throws MalformedBatchException if either needs more
+     * @param maxBytes        the limit for one decompressed record, and for the result
+     * @throws MalformedBatchException if either exceeds it
      */
     public static ByteBuffer of(ByteBuffer buffer, int position, BitSet kept, long deleteHorizonMs, int maxBytes) {
         var batch = BatchHeader.read(buffer, position);

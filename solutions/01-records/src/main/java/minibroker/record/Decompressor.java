@@ -2,7 +2,6 @@ package minibroker.record;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -60,13 +59,9 @@ public final class Decompressor {
         }
     }
 
-    private int decompress(CompressionType codec, ByteBuffer compressed) {
-        try {
-            var direct = withoutStream(codec, compressed);
-            return direct.isPresent() ? direct.getAsInt() : withStream(codec, compressed);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private int decompress(CompressionType codec, ByteBuffer compressed) throws IOException {
+        var direct = withoutStream(codec, compressed);
+        return direct.isPresent() ? direct.getAsInt() : withStream(codec, compressed);
     }
 
     /** Returns the size of the records, or empty if they need a stream. Only a stream enlarges the array for them. */

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
@@ -85,6 +86,19 @@ class CompactedBatchTest {
         assertThat(BatchRecords.of(compacted, 0)).hasSize(99).allMatch(record -> record.value().remaining() == 50_000);
         assertThatExceptionOfType(MalformedBatchException.class)
                 .isThrownBy(() -> CompactedBatch.of(batch, 0, first(99), CompactedBatch.NO_DELETE_HORIZON, 49_999));
+    }
+
+    @Test
+    @DisplayName("does not decode more headers than its memory holds, however few bytes they have")
+    void manyHeaders() {
+        var headers = Stream.generate(() -> new org.apache.kafka.common.header.internals.RecordHeader("", null))
+                .limit(100_000).toArray(Header[]::new);
+        var batch = KafkaBatches.batch(0, CompressionType.ZSTD, new SimpleRecord(NOW_MS, new byte[1], null, headers));
+
+        assertThat(BatchRecords.of(batch, 0)).singleElement().matches(record -> record.headers().size() == 100_000);
+        assertThatExceptionOfType(MalformedBatchException.class)
+                .isThrownBy(() -> CompactedBatch.of(batch, 0, first(1), CompactedBatch.NO_DELETE_HORIZON, 1 << 20))
+                .withMessageContaining("100000 headers");
     }
 
     @Test

@@ -96,7 +96,8 @@ public final class LogReader {
         var header = BatchHeader.read(bytes, position);
         try {
             if (header.codec() != 0) {
-                BatchRecords.find(bytes, position, _ -> false);        // throws if reading all of it would block the loop
+                // Searching for no record decompresses all of them, and throws if that would block the loop.
+                BatchRecords.find(bytes, position, _ -> false);
             }
             visitor.visit(header, () -> BatchRecords.open(bytes, position, MAX_RECORD_BYTES));
         } catch (MalformedBatchException e) {

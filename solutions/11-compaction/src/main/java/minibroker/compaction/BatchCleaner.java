@@ -49,7 +49,7 @@ final class BatchCleaner {
      * @param endOffset        exclusive: where the part that can be compacted ends
      * @param everywhere       how far all replicas are compacted
      * @param maxMapBytes      memory for keys
-     * @param maxBatchBytes    memory for one decompressed record, and as much for a compacted batch
+     * @param maxBatchBytes    the limit for one decompressed record, and for a compacted batch
      */
     BatchCleaner(PartitionLog log, long firstDirtyOffset, long endOffset, Compacted everywhere, long nowMs, long maxMapBytes,
             int maxBatchBytes) {

@@ -62,7 +62,7 @@ final class Compaction {
     private long bytesAfter;
 
     /**
-     * @param heapBytes an eighth of it at most is for keys, and a sixteenth for a batch or a decompressed record
+     * @param heapBytes an eighth of it at most is for keys, and a sixteenth each for a batch, a record and their copy
      * @param others    how far all other replicas are compacted
      * @param isOpen    false when the log was closed or deleted
      */

@@ -25,7 +25,7 @@ final class UnfinishedLogins {
     static final long SHORTEST_STEP_MS = 250;
     /** The objects of a connection and its small buffer, with room to spare. */
     static final int BYTES_WITHOUT_TLS = 16 << 10;
-    /** Also the TLS engine, the largest message of a handshake, and an incomplete record. */
+    /** A connection with its TLS engine, the largest message of a handshake, and an incomplete record. */
     private static final int BYTES_WITH_TLS = 64 << 10;
 
     private record Login(BooleanSupplier isFinished, EventLoop.Timer timeout, long lastStepNanos) {}
