@@ -15,7 +15,7 @@ import minibroker.runtime.EventLoop;
  * <p>The time for a step shrinks with each connection that loses its place, and grows with each that finishes. So a crowd of slow
  * clients gets seconds, but a long queue of idle connections passes quickly.
  *
- * <p>The oldest quarter keeps its places until the timeout. Otherwise, clients that are too slow would reconnect and push each
+ * <p>The older half keeps its places until the timeout. Otherwise, clients that are too slow would reconnect and push each
  * other out forever, and none of them would finish. Loop thread only.
  */
 final class UnfinishedLogins {
@@ -41,7 +41,7 @@ final class UnfinishedLogins {
         this.loop = loop;
         this.clock = clock;
         this.most = Math.max(1, heapBytes / (hasTls ? BYTES_WITH_TLS : BYTES_WITHOUT_TLS));
-        this.keptPlaces = most / 4;
+        this.keptPlaces = most / 2;
     }
 
     /** Returns true if one more connection fits. For that, it may close an idle one. */

@@ -139,7 +139,7 @@ class LoginTest {
             listener.connect();
         }
 
-        assertThat(idle.subList(TestListener.MOST_UNFINISHED / 4, idle.size())).allMatch(client -> client.isClosed);
+        assertThat(idle.subList(TestListener.MOST_UNFINISHED / 2, idle.size())).allMatch(client -> client.isClosed);
     }
 
     @Test

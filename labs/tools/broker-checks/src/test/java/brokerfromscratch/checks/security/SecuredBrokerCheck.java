@@ -312,7 +312,7 @@ public class SecuredBrokerCheck {
                 assertThat(client.describeCluster().nodes().get()).hasSize(1);
             }
             assertThat(admin.describeCluster().nodes().get()).hasSize(1);
-            assertThat(stalled.get(300).isClosedByBroker()).isTrue();      // the oldest quarter stays until the timeout
+            assertThat(stalled.get(300).isClosedByBroker()).isTrue();      // the older half stays until the timeout
         } finally {
             stalled.forEach(connection -> Utils.closeQuietly(connection, "stalled"));
         }
