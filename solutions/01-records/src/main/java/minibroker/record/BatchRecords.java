@@ -17,7 +17,7 @@ import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * Decodes the records of one batch, compressed or not. Decoding is lazy: {@link #of} decompresses a batch only as far as its
- * iterator was read and keeps one record in memory at a time. {@link #find} needs even less, because it skips keys and
+ * iterator was read and keeps only a few records in memory. {@link #find} needs even less, because it skips keys and
  * values.
  *
  * <p>{@link RecordReader} decodes all records. Compressed ones are first decompressed by kafka-clients, because the formats of

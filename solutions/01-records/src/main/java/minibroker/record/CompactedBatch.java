@@ -42,7 +42,7 @@ public final class CompactedBatch {
     }
 
     /**
-     * Returns the batch at {@code position} with some of its records. They are copied one at a time, because a small batch can
+     * Returns the batch at {@code position} with some of its records. They are never all in memory, because a small batch can
      * decompress to more than the heap.
      *
      * @param kept            the indexes of the records that stay; at least one

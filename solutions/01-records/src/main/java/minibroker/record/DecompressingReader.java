@@ -1,15 +1,19 @@
 package minibroker.record;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.NoSuchElementException;
+import java.util.Collections;
+import java.util.Iterator;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
 
-/** Decompresses one record at a time, and lets {@link RecordReader} decode it as an uncompressed batch of its own. */
+/** Decompresses a batch in portions of a few records, and lets {@link RecordReader} decode each as an uncompressed batch. */
 final class DecompressingReader implements CloseableIterator<Record> {
+    private static final int PORTION_BYTES = 8 << 10;
     /** A header can have two bytes in a record, but decoding and copying it creates several objects. */
     private static final int HEAP_BYTES_PER_HEADER = 256;
 
@@ -17,6 +21,7 @@ final class DecompressingReader implements CloseableIterator<Record> {
     private final InputStream records;
     private final int maxRecordBytes;
     private int recordsLeft;
+    private Iterator<Record> portion = Collections.emptyIterator();
 
     /** @param records the decompressed records of {@code batch} */
     DecompressingReader(ByteBuffer batch, InputStream records, int maxRecordBytes) {
@@ -28,39 +33,52 @@ final class DecompressingReader implements CloseableIterator<Record> {
 
     @Override
     public boolean hasNext() {
-        if (recordsLeft <= 0) {
-            close();
+        if (portion.hasNext() || recordsLeft > 0) {
+            return true;
         }
-        return recordsLeft > 0;
+        close();
+        return false;
     }
 
     @Override
     public Record next() {
-        if (!hasNext()) {
-            throw new NoSuchElementException();
+        if (!portion.hasNext() && recordsLeft > 0) {
+            portion = BatchRecords.guarded(this::readPortion);
         }
-        return BatchRecords.guarded(this::read);
+        return portion.next();
     }
 
-    private Record read() throws IOException {
-        var length = ByteUtils.readVarint(records);
-        if (length > maxRecordBytes) {
-            throw new IOException("a record has " + length + " bytes; there is memory for " + maxRecordBytes);
+    private RecordReader readPortion() throws IOException {
+        var out = new ByteBufferOutputStream(PORTION_BYTES + PORTION_BYTES / 8);       // the last record crosses the limit
+        out.write(batch.slice(0, BatchFormat.HEADER_BYTES));
+        var count = 0;
+        for (; count < recordsLeft && out.position() < PORTION_BYTES; count++) {
+            copyRecord(out);
         }
-        var fields = records.readNBytes(length);
-        var headers = headerCount(ByteBuffer.wrap(fields));
-        if (headers > maxRecordBytes / HEAP_BYTES_PER_HEADER) {
-            throw new IOException("a record has " + headers + " headers, which need more than " + maxRecordBytes + " bytes");
-        }
-        recordsLeft--;
+        recordsLeft -= count;
         if (recordsLeft == 0 && records.read() >= 0) {
             throw new IOException("bytes follow the last record");
         }
-        var single = ByteBuffer.allocate(BatchFormat.HEADER_BYTES + ByteUtils.sizeOfVarint(length) + fields.length);
-        ByteUtils.writeVarint(length, single.put(batch.slice(0, BatchFormat.HEADER_BYTES)));
-        single.put(fields).putInt(BatchFormat.RECORD_COUNT, 1)
-                .putInt(BatchFormat.BATCH_LENGTH, single.limit() - BatchFormat.UNCOUNTED_BYTES);
-        return new RecordReader(single, 0).next();
+        return new RecordReader(out.buffer().putInt(BatchFormat.RECORD_COUNT, count)
+                .putInt(BatchFormat.BATCH_LENGTH, out.position() - BatchFormat.UNCOUNTED_BYTES), 0);
+    }
+
+    private void copyRecord(ByteBufferOutputStream out) throws IOException {
+        var length = ByteUtils.readVarint(records);
+        if (length < 0 || length > maxRecordBytes) {
+            throw new IOException("a record has " + length + " bytes; 0 to " + maxRecordBytes + " are allowed");
+        }
+        out.ensureRemaining(ByteUtils.sizeOfVarint(length) + length);
+        var to = out.buffer();
+        ByteUtils.writeVarint(length, to);
+        if (records.readNBytes(to.array(), to.position(), length) < length) {
+            throw new EOFException("it ends inside a record");
+        }
+        var mostHeaders = maxRecordBytes / HEAP_BYTES_PER_HEADER;
+        if (length > mostHeaders && headerCount(to.slice(to.position(), length)) > mostHeaders) {
+            throw new IOException("a record has more than " + mostHeaders + " headers");
+        }
+        to.position(to.position() + length);
     }
 
     /** Skips the attributes, both deltas, the key and the value. */

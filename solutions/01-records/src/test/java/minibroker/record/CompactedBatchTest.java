@@ -98,7 +98,7 @@ class CompactedBatchTest {
         assertThat(BatchRecords.of(batch, 0)).singleElement().matches(record -> record.headers().size() == 100_000);
         assertThatExceptionOfType(MalformedBatchException.class)
                 .isThrownBy(() -> CompactedBatch.of(batch, 0, first(1), CompactedBatch.NO_DELETE_HORIZON, 1 << 20))
-                .withMessageContaining("100000 headers");
+                .withMessageContaining("more than 4096 headers");
     }
 
     @Test

@@ -26,7 +26,7 @@ import minibroker.record.Record;
  * <p>Between two calls, the log may grow, be compacted, or lose its oldest segments. Missing offsets are skipped. The caller
  * must stop reading when the log is deleted or closed.
  *
- * <p>Memory: the bytes of one call, and one decompressed record. Event-loop thread only. Kafka: {@code CoordinatorLoaderImpl}.
+ * <p>Memory: the bytes of one call, and a few decompressed records. Event-loop thread only. Kafka: {@code CoordinatorLoaderImpl}.
  */
 public final class LogReader {
     /** The limit for a decompressed record: half of what all batches of a producer use together ({@code buffer.memory}). */
