@@ -13,7 +13,6 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * Decodes the records of one batch, compressed or not. Decoding is lazy: {@link #of} decompresses a batch only as far as its
@@ -34,21 +33,22 @@ public final class BatchRecords {
      * memory. The iterators throw {@link MalformedBatchException} if the records are malformed.
      */
     public static Iterable<Record> of(ByteBuffer buffer, int position) {
-        return () -> open(buffer, position, Integer.MAX_VALUE);
+        return () -> open(buffer, position, Integer.MAX_VALUE).iterator();
     }
 
     /**
-     * Returns an iterator like those of {@link #of}, which can be closed early to release the codec's memory.
+     * Returns the same records as {@link #of}, for a caller that may stop before the last one.
      *
      * @param maxRecordBytes a compressed record counts as malformed if its bytes or its decoded headers need more than this
      */
-    public static CloseableIterator<Record> open(ByteBuffer buffer, int position, int maxRecordBytes) {
+    public static OpenRecords open(ByteBuffer buffer, int position, int maxRecordBytes) {
         var header = BatchHeader.read(buffer, position);
         if (header.codec() == 0) {
-            return CloseableIterator.wrap(new RecordReader(buffer, position));
+            return new OpenRecords(new RecordReader(buffer, position), () -> {});
         }
         var batch = buffer.slice(position, header.sizeInBytes());
-        return new DecompressingReader(batch, guarded(() -> decompressed(batch)), maxRecordBytes);
+        var reader = new DecompressingReader(batch, guarded(() -> decompressed(batch)), maxRecordBytes);
+        return new OpenRecords(reader, reader::close);
     }
 
     private static InputStream decompressed(ByteBuffer batch) {

@@ -61,7 +61,7 @@ public final class CompactedBatch {
                 batch.isControl(), batch.partitionLeaderEpoch(), Integer.MAX_VALUE, deleteHorizonMs);
                 var records = BatchRecords.open(buffer, position, maxBytes)) {
             for (int index = 0; index < kept.length(); index++) {
-                var record = records.next();
+                var record = records.iterator().next();
                 if (kept.get(index)) {
                     builder.appendUncheckedWithOffset(record.offset(), new SimpleRecord(
                             record.timestampMs(), record.key(), record.value(), headersOf(record)));

@@ -9,10 +9,9 @@ import java.util.Iterator;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.internals.ByteUtils;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /** Decompresses a batch in portions of a few records, and lets {@link RecordReader} decode each as an uncompressed batch. */
-final class DecompressingReader implements CloseableIterator<Record> {
+final class DecompressingReader implements Iterator<Record> {
     private static final int PORTION_BYTES = 8 << 10;
     /** A header can have two bytes in a record, but decoding and copying it creates several objects. */
     private static final int HEAP_BYTES_PER_HEADER = 256;
@@ -92,8 +91,7 @@ final class DecompressingReader implements CloseableIterator<Record> {
         return Varint.readInt(fields);
     }
 
-    @Override
-    public void close() {
+    void close() {
         Utils.closeQuietly(records, "decompressed records");
     }
 }

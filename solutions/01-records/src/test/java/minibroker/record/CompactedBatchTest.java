@@ -70,8 +70,9 @@ class CompactedBatchTest {
         var bomb = KafkaBatches.batch(0, CompressionType.GZIP, new SimpleRecord(new byte[1 << 20]));
 
         try (var enough = BatchRecords.open(bomb, 0, 2 << 20); var tooLittle = BatchRecords.open(bomb, 0, 1 << 20)) {
-            assertThat(enough.next().value().remaining()).isEqualTo(1 << 20);
-            assertThatExceptionOfType(MalformedBatchException.class).isThrownBy(tooLittle::next).withMessageContaining("1048576");
+            assertThat(enough.iterator().next().value().remaining()).isEqualTo(1 << 20);
+            assertThatExceptionOfType(MalformedBatchException.class).isThrownBy(tooLittle.iterator()::next)
+                    .withMessageContaining("1048576");
         }
     }
 

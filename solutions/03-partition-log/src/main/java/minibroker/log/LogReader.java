@@ -99,7 +99,7 @@ public final class LogReader {
                 // Searching for no record decompresses all of them, and throws if that would block the loop.
                 BatchRecords.find(bytes, position, _ -> false);
             }
-            visitor.visit(header, () -> BatchRecords.open(bytes, position, MAX_RECORD_BYTES));
+            visitor.visit(header, () -> BatchRecords.open(bytes, position, MAX_RECORD_BYTES).iterator());
         } catch (MalformedBatchException e) {
             throw new IOException("%s cannot be read at offset %d: %s".formatted(log, nextOffset, e.getMessage()), e);
         }

@@ -86,8 +86,7 @@ final class BatchCleaner {
 
     private boolean rememberAll(ByteBuffer batches, int position) {
         try (var records = BatchRecords.open(batches, position, maxBatchBytes)) {
-            while (records.hasNext()) {
-                var record = records.next();
+            for (var record : records) {
                 if (record.offset() >= firstDirtyOffset && !cleaner.remember(record)) {
                     return false;
                 }
@@ -129,12 +128,13 @@ final class BatchCleaner {
         var kept = new BitSet();
         var willExpire = false;
         try (var records = BatchRecords.open(batches, position, maxBatchBytes)) {
-            for (int index = 0; records.hasNext(); index++) {
-                var record = records.next();
+            var index = 0;
+            for (var record : records) {
                 if (keeps(batch, record, isObsolete, isExpired)) {
                     kept.set(index);
                     willExpire |= batch.isControl() ? isObsolete : record.value() == null;
                 }
+                index++;
             }
         }
         if (kept.isEmpty()) {
