@@ -169,8 +169,8 @@ class OrdinaryUseCheck {
     void manyGroups() throws Exception {
         var offsets = partitions(30).stream().collect(toMap(partition -> partition, _ -> new OffsetAndMetadata(0)));
 
-        for (var commit : names(5_000).map(group -> admin.alterConsumerGroupOffsets(group, offsets).all()).toList()) {
-            commit.get();
+        for (var group : names(5_000).toList()) {                 // one by one, because a call's timeout includes its queueing
+            admin.alterConsumerGroupOffsets(group, offsets).all().get();
         }
     }
 
