@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.testkit.check.Moment;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,10 +31,20 @@ class DeadBrokerTest {
         }
 
         @Test
-        void losesIt(Cluster cluster) {
+        void losesItBetweenPolls(Cluster cluster) {
+            lose(cluster);
+            Patience.await("a response", Duration.ofMinutes(2)).dontCatchUncaughtExceptions().until(() -> false);
+        }
+
+        @Test
+        void losesItDuringAPoll(Cluster cluster) {
+            lose(cluster);
+            Patience.await("a response", Duration.ofMinutes(2)).until(new CompletableFuture<Boolean>()::get);
+        }
+
+        private static void lose(Cluster cluster) {
             cluster.restart(1);
             ProcessHandle.of(((BrokerCluster) cluster).broker(1).pid()).orElseThrow().destroyForcibly();
-            Patience.await("a response", Duration.ofMinutes(2)).until(() -> false);
         }
     }
 
@@ -46,7 +57,8 @@ class DeadBrokerTest {
             listener);
 
         assertThat(listener.getSummary().getTestsSucceededCount()).isOne();
-        assertThat(listener.getSummary().getFailures().get(0).getException()).hasMessageStartingWith("the broker has died");
+        assertThat(listener.getSummary().getFailures()).hasSize(2)
+            .allSatisfy(failure -> assertThat(failure.getException()).hasMessageStartingWith("the broker has died"));
     }
 
     /** An IDE also finds the example when it runs this package, and it fails. */

@@ -101,13 +101,17 @@ public final class ProgramWatch implements InvocationInterceptor {
         }
 
         /**
-         * Interrupts again in each period, because closing a client can wait for the broker, too. Awaitility ignores interrupts,
-         * but while it waits, it has replaced our handler, and ends the wait for any exception that its own one gets.
+         * Interrupts again in each period, because closing a client can wait for the broker, too. That doesn't reach a
+         * condition that blocks in Awaitility's thread. But Awaitility has replaced our handler, and stops that thread for any
+         * exception that its own one gets. This comes a period later, when no new poll begins: Awaitility would drop that
+         * poll, and wait for it until its timeout.
          */
         private synchronized void interruptIfDead(Thread waiting, Thread.UncaughtExceptionHandler ours) {
+            var wasInterrupted = death != null;
             if (!isOver && hasDied()) {
                 waiting.interrupt();
-                Optional.ofNullable(Thread.getDefaultUncaughtExceptionHandler()).filter(handler -> handler != ours)
+                Optional.ofNullable(Thread.getDefaultUncaughtExceptionHandler())
+                    .filter(handler -> wasInterrupted && handler != ours)
                     .ifPresent(handler -> handler.uncaughtException(waiting, death));
             }
         }
