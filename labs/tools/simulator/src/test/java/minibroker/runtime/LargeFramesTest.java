@@ -67,7 +67,7 @@ class LargeFramesTest {
             senders.add(CompletableFuture.runAsync(() -> {
                 write(socket, startOf(3 << 20, 3 << 20));
                 write(socket, startOf(5, 5));
-            }));
+            }, Thread.ofPlatform().daemon()::start));
         }
         turnUntil(() -> handler.frames.size() == 16);
         assertThat(handler.frames).filteredOn(frame -> frame.length() == 3 << 20).hasSize(8);
@@ -83,7 +83,8 @@ class LargeFramesTest {
         var senders = new ArrayList<CompletableFuture<Void>>();
         for (int i = 0; i < 8; i++) {
             var socket = connect();
-            senders.add(CompletableFuture.runAsync(() -> write(socket, twice(startOf(1 << 20, 1 << 20)))));
+            senders.add(CompletableFuture.runAsync(() -> write(socket, twice(startOf(1 << 20, 1 << 20))),
+                Thread.ofPlatform().daemon()::start));
         }
         turnUntil(() -> handler.frames.size() == 8);
         turn(20);

@@ -23,7 +23,7 @@ final class DockerEngine {
      * @throws IllegalStateException within seconds, if there is no engine or if it does not have the image
      */
     static DockerClient with(String image) {
-        var found = CompletableFuture.supplyAsync(() -> find(image));
+        var found = CompletableFuture.supplyAsync(() -> find(image), Thread.ofPlatform().daemon()::start);
         try {
             return found.get(TIMEOUT_S, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

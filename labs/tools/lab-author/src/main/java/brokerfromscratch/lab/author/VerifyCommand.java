@@ -62,7 +62,7 @@ public final class VerifyCommand implements AuthorTool {
             var waiting = new ConcurrentLinkedQueue<>(all);
             waiting.removeIf(places -> rest && places.lab().folder().startsWith("02-"));
             IntStream.range(0, Math.min(THREADS, all.size()))
-                .mapToObj(thread -> CompletableFuture.runAsync(() -> verifyEach(waiting, repository)))
+                .mapToObj(_ -> CompletableFuture.runAsync(() -> verifyEach(waiting, repository), Thread.ofPlatform()::start))
                 .toList().forEach(CompletableFuture::join);
             if (!build) {
                 verifyTogether(all, repository);

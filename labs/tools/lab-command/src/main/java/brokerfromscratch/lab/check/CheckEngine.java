@@ -199,7 +199,7 @@ public final class CheckEngine implements AutoCloseable {
     /** Starts another process in the background, for the next job or if the current process ends. */
     public void keepSpare() {
         if (spare == null) {
-            spare = CompletableFuture.supplyAsync(() -> start(0));
+            spare = CompletableFuture.supplyAsync(() -> start(0), Thread.ofPlatform().daemon()::start);
         }
     }
 
@@ -218,7 +218,7 @@ public final class CheckEngine implements AutoCloseable {
                     fresh.close();
                     throw new CompletionException(e);       // the next job starts a process of its own
                 }
-            });
+            }, Thread.ofPlatform().daemon()::start);
         }
     }
 

@@ -40,7 +40,7 @@ final class Outage {
         this.crash = crash;
         this.sender = sender;
         this.terminal = terminal;
-        this.killed = sender.halfAcknowledged().thenApplyAsync(half -> kill());
+        this.killed = sender.halfAcknowledged().thenApplyAsync(half -> kill(), Thread.ofPlatform().daemon()::start);
     }
 
     private Broker kill() {
