@@ -1,6 +1,6 @@
 package brokerfromscratch.book;
 
-import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
@@ -49,8 +49,21 @@ final class SandboxRepository {
         for (var part : List.of("solutions", "mini-broker", "labs", "book/chapters")) {
             copy(repository.resolve(part), into.resolve(part));
         }
+        takeOverCaches(repository, into);
         Files.createDirectories(into.resolve("target/lab"));
         return new SandboxRepository(repository, into);
+    }
+
+    /** The AOT caches fit here, too, because the jars are the same files. Only their stamps have the other folder's paths. */
+    private static void takeOverCaches(Path repository, Path into) throws IOException {
+        for (var folder : List.of(new Repository(into).brokerJar().getParent(), new Repository(into).commandJar().getParent())) {
+            try (var stamps = Files.newDirectoryStream(folder, "*.aot.stamp")) {
+                for (var stamp : stamps) {
+                    Files.writeString(stamp,
+                        Files.readString(stamp).replace(repository.toRealPath().toString(), into.toRealPath().toString()));
+                }
+            }
+        }
     }
 
     /** Returns another sandbox with the same files. */
@@ -98,9 +111,9 @@ final class SandboxRepository {
             && folder.getParent().getFileName().toString().matches("\\d\\d-.*");
     }
 
-    /** Jars are large and never written to: a second name is enough where the disk can have one. */
+    /** Jars and caches are large and never written to: a second name is enough where the disk can have one. */
     private static void copyOrLink(Path file, Path copy) throws IOException {
-        if (file.toString().endsWith(".jar")) {
+        if (file.toString().endsWith(".jar") || file.toString().endsWith(".aot")) {
             try {
                 Files.createLink(copy, file);
                 return;
@@ -147,10 +160,7 @@ final class SandboxRepository {
 
     /** Starts one {@code lab} command as the script does. */
     RunningCommand startLab(List<String> arguments) throws IOException {
-        var command = Processes.java("-Dstdout.encoding=UTF-8", "-Duser.language=en",
-            "-Dlab.root=" + root, "-jar", root.resolve("labs/tools/lab-command/target/lab-command.jar").toString());
-        command.addAll(arguments);
-        return start(command);
+        return start(ChildProcess.lab(new Repository(root), List.of("-Dstdout.encoding=UTF-8", "-Duser.language=en"), arguments));
     }
 
     RunningCommand start(List<String> command) throws IOException {

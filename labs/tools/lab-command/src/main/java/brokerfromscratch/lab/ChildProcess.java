@@ -38,9 +38,17 @@ public final class ChildProcess {
 
     /** Runs a command of {@code lab} in a built repository, and returns its output instead of showing it. */
     public static Processes.Ended lab(Repository repository, String... arguments) throws IOException {
-        var command = Processes.java("-Dlab.root=" + repository.root(), "-jar", repository.commandJar().toString());
-        command.addAll(List.of(arguments));
-        return Processes.run(command);
+        return Processes.run(lab(repository, List.of(), List.of(arguments)));
+    }
+
+    /** Returns the command line of {@code lab} in a built repository. Like the scripts, it uses the cache if there is one. */
+    public static List<String> lab(Repository repository, List<String> options, List<String> arguments) {
+        var words = Processes.java("-Dlab.root=" + repository.root());
+        words.addAll(repository.commandCache().options());
+        words.addAll(options);
+        words.addAll(List.of("-jar", repository.commandJar().toString()));
+        words.addAll(arguments);
+        return words;
     }
 
     /** Runs a program without a time limit. Returns its exit code. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.brokers.machine.Checkout;
 import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
@@ -237,8 +238,7 @@ class OwnBrokerCommandsTest {
     }
 
     private ProcessBuilder command(String arguments) {
-        var words = Processes.java("-Dlab.root=" + root, "-jar", new Repository(root).commandJar().toString());
-        words.addAll(List.of(arguments.split(" ")));
+        var words = ChildProcess.lab(new Repository(root), List.of(), List.of(arguments.split(" ")));
         return new ProcessBuilder(words).directory(root.toFile()).redirectErrorStream(true);
     }
 }
