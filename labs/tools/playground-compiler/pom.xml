@@ -61,7 +61,10 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
+                <!-- it runs long enough for the optimizing compiler, if that inlines little -->
+                <argument>-XX:MaxInlineLevel=5</argument>
+                <argument>-XX:InlineSmallCode=700</argument>
+                <argument>-XX:FreqInlineSize=35</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-Xms1500m</argument>
                 <argument>-Xmx3g</argument>
