@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterClassTemplateInvocationCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -95,8 +94,6 @@ public final class ClusterExtension implements ClassTemplateInvocationContextPro
 
         @Override
         public void beforeEach(ExtensionContext context) {
-            // ProgramWatch interrupts a check whose broker has died, which Awaitility would ignore
-            Awaitility.setDefaultFailFastCondition("the wait was interrupted", () -> Thread.currentThread().isInterrupted());
             if (cluster instanceof BrokerCluster nodes) {
                 ProgramWatch.watch(context, () -> nodes.brokers().stream().flatMap(each -> failureOf(each).stream()).findFirst());
             }

@@ -20,7 +20,8 @@ public final class Patience {
     }
 
     /**
-     * Begins a wait of Awaitility, whose usual ten seconds are stretched by how busy the computer is now.
+     * Begins a wait of Awaitility, whose usual ten seconds are stretched by how busy the computer is now. Unlike
+     * Awaitility's own waits, it ends when the thread is interrupted, as happens in a check whose broker has died.
      *
      * @param what is waited for; the failure names it
      */
@@ -30,7 +31,8 @@ public final class Patience {
 
     /** The same with another time than ten seconds. */
     public static ConditionFactory await(String what, Duration onIdleComputer) {
-        return Awaitility.await(what).atMost(Duration.ofMillis((long) (onIdleComputer.toMillis() / shareOfCore())));
+        return Awaitility.await(what).atMost(Duration.ofMillis((long) (onIdleComputer.toMillis() / shareOfCore())))
+            .failFast("the wait was interrupted", () -> Thread.currentThread().isInterrupted());
     }
 
     /** Returns false if the condition has not become true in what would be this time on an idle computer. */

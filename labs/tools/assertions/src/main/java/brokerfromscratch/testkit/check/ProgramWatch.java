@@ -103,8 +103,8 @@ public final class ProgramWatch implements InvocationInterceptor {
         /**
          * Interrupts again in each period, because closing a client can wait for the broker, too. That doesn't reach a
          * condition that blocks in Awaitility's thread. But Awaitility has replaced our handler, and stops that thread for any
-         * exception that its own one gets. This comes a period later, when no new poll begins: Awaitility would drop that
-         * poll, and wait for it until its timeout.
+         * exception that its own one gets. If that drops a poll that hasn't begun, the wait lasts until its timeout. So the
+         * interrupt gets one period to end the wait by itself.
          */
         private synchronized void interruptIfDead(Thread waiting, Thread.UncaughtExceptionHandler ours) {
             var wasInterrupted = death != null;
