@@ -101,10 +101,11 @@ public final class ProgramWatch implements InvocationInterceptor {
         }
 
         /**
-         * Interrupts again in each period, because closing a client can wait for the broker, too. That doesn't reach a
-         * condition that blocks in Awaitility's thread. But Awaitility has replaced our handler, and stops that thread for any
-         * exception that its own one gets. If that drops a poll that hasn't begun, the wait lasts until its timeout. So the
-         * interrupt gets one period to end the wait by itself.
+         * Interrupts again in each period, because closing a client can wait for the broker, too.
+         *
+         * <p>Awaitility polls in its own thread, which our interrupt doesn't reach. To stop that thread, we pass the failure to
+         * the handler that Awaitility has installed. We do that only from the second period on, because it can cancel a queued
+         * poll, and Awaitility then waits for that poll until its timeout.
          */
         private synchronized void interruptIfDead(Thread waiting, Thread.UncaughtExceptionHandler ours) {
             var wasInterrupted = death != null;
