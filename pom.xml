@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>brokerfromscratch</groupId>
   <artifactId>broker-from-scratch</artifactId>
-  <version>26-SNAPSHOT</version>
+  <version>27-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Broker from Scratch</name>
   <description>A teaching workbook: build a Kafka-wire-compatible broker, layer by layer</description>

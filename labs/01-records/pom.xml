@@ -5,7 +5,7 @@
   <parent>
     <groupId>brokerfromscratch</groupId>
     <artifactId>labs</artifactId>
-    <version>26-SNAPSHOT</version>
+    <version>27-SNAPSHOT</version>
   </parent>
   <artifactId>lab-01-records</artifactId>
   <name>labs/01-records</name>

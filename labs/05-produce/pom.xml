@@ -5,7 +5,7 @@
   <parent>
     <groupId>brokerfromscratch</groupId>
     <artifactId>labs</artifactId>
-    <version>26-SNAPSHOT</version>
+    <version>27-SNAPSHOT</version>
   </parent>
   <artifactId>lab-05-produce</artifactId>
   <name>labs/05-produce</name>

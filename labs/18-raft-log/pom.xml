@@ -5,7 +5,7 @@
   <parent>
     <groupId>brokerfromscratch</groupId>
     <artifactId>labs</artifactId>
-    <version>26-SNAPSHOT</version>
+    <version>27-SNAPSHOT</version>
   </parent>
   <artifactId>lab-18-raft-log</artifactId>
   <name>labs/18-raft-log</name>

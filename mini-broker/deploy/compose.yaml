@@ -18,7 +18,7 @@
 #   docker compose -f mini-broker/deploy/compose.yaml --profile sites up --build east west mirror-east mirror-west
 
 x-broker: &broker
-  image: &image mini-broker:26-SNAPSHOT
+  image: &image mini-broker:27-SNAPSHOT
   pull_policy: never
   depends_on: &built {image: {condition: service_completed_successfully}}
   restart: unless-stopped

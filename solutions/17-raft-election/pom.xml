@@ -5,7 +5,7 @@
   <parent>
     <groupId>brokerfromscratch</groupId>
     <artifactId>solutions</artifactId>
-    <version>26-SNAPSHOT</version>
+    <version>27-SNAPSHOT</version>
   </parent>
   <artifactId>solution-17-raft-election</artifactId>
   <name>solutions/17-raft-election</name>

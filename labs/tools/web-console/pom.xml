@@ -5,7 +5,7 @@
   <parent>
     <groupId>brokerfromscratch</groupId>
     <artifactId>broker-from-scratch</artifactId>
-    <version>26-SNAPSHOT</version>
+    <version>27-SNAPSHOT</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>console</artifactId>

@@ -61,7 +61,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>solution-41-everyday-streams</artifactId>
-          <version>26-SNAPSHOT</version>
+          <version>27-SNAPSHOT</version>
         </dependency>
         <dependency>
           <!-- Kafka Streams needs the client of its own release -->

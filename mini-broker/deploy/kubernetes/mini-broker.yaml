@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "26-SNAPSHOT"
+    app.kubernetes.io/version: "27-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 spec:
@@ -28,7 +28,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "26-SNAPSHOT"
+    app.kubernetes.io/version: "27-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 automountServiceAccountToken: false
@@ -42,7 +42,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "26-SNAPSHOT"
+    app.kubernetes.io/version: "27-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 data:
@@ -72,7 +72,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "26-SNAPSHOT"
+    app.kubernetes.io/version: "27-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 spec:
@@ -96,7 +96,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "26-SNAPSHOT"
+    app.kubernetes.io/version: "27-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 spec:
@@ -114,7 +114,7 @@ spec:
       labels:
         app.kubernetes.io/name: mini-broker
         app.kubernetes.io/instance: mini-broker
-        app.kubernetes.io/version: "26-SNAPSHOT"
+        app.kubernetes.io/version: "27-SNAPSHOT"
       annotations:
         # a changed configuration restarts the nodes, one by one
         checksum/config: 55bb5165b5e411fc7655f8100bb59768ea9781ce49c37879764679ae67f21c39

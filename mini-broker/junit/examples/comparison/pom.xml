@@ -66,7 +66,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>26-SNAPSHOT</version>
+          <version>27-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>
