@@ -14,14 +14,14 @@ set "java=java"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java"
 set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Dlab.root=%root%"
 
-"%java%" %flags% -cp "%command%\target\lab-command.jar" brokerfromscratch.lab.UpToDate 2>nul
+"%java%" %flags% -cp "%command%\target\lab-command.jar" brokerfromscratch.lab.UpToDate >nul 2>nul
 set state=%errorlevel%
 set cache="-Dlab.uncached=true"
 if %state%==0 set cache="-XX:AOTCache=%command%\target\lab-command.aot"
 if %state%==0 goto start
 if %state%==10 goto start
-"%java%" -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version >nul 2>nul
-if errorlevel 1 goto no_jdk
+"%java%" %flags% -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version >nul 2>nul
+if not %errorlevel%==0 goto no_compiler
 if not "%root:;=%"=="%root%" goto semicolon
 set "classes=%root%\target\lab\build-%random%"
 set "sources=%command%\src\main\java"
@@ -41,8 +41,28 @@ exit /b %errorlevel%
 echo lab: Java cannot work in a folder with a semicolon in its path. Rename or move it: "%root%" 1>&2
 exit /b 1
 
-:no_jdk
-echo lab: a JDK 25 or newer is needed, with a compiler. The answer of "%java%" -version is: 1>&2
-"%java%" -version
-echo Install Eclipse Temurin 25 from adoptium.net, and let its installer set PATH and JAVA_HOME. Then open a new terminal. 1>&2
+:no_compiler
+set "found="
+if defined JAVA_HOME if exist "%java%.exe" set "found=yes"
+if not defined JAVA_HOME for %%j in (java.exe java.cmd java.bat) do if not "%%~$PATH:j"=="" set "found=yes"
+if not defined found goto no_java
+"%java%" %flags% -version >nul 2>nul
+if not %errorlevel%==0 goto no_start
+echo lab: "%java%" can't compile for Java 25. Its version, and its reason: 1>&2
+"%java%" -version 1>&2
+"%java%" %flags% -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version 1>&2
+goto ask_for_jdk
+
+:no_start
+echo lab: "%java%" doesn't start: 1>&2
+"%java%" %flags% -version 1>&2
+exit /b 1
+
+:no_java
+if defined JAVA_HOME echo lab: JAVA_HOME is "%JAVA_HOME%", and there is no java in its bin. 1>&2
+if not defined JAVA_HOME echo lab: No java was found on the PATH. 1>&2
+
+:ask_for_jdk
+echo A JDK 25 or newer is needed. Install Eclipse Temurin 25 from adoptium.net, and let its installer set PATH and JAVA_HOME. 1>&2
+echo Then open a new terminal. 1>&2
 exit /b 1

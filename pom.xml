@@ -75,7 +75,6 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- reproducible builds: the same sources give the same jars -->
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
@@ -593,6 +592,10 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${compiler.plugin.version}</version>
           <configuration>
+            <!-- not as properties, because a user's settings.xml would override those -->
+            <release>25</release>
+            <encoding>UTF-8</encoding>
+            <fork>false</fork>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- not `all`, because each new JDK adds to it -->

@@ -164,6 +164,8 @@
                 <option>DEFAULT</option>
                 <option>--startup</option>
                 <option>${maven.multiModuleProjectDirectory}/labs/tools/lab-testkit/src/main/jshell/verbs.jsh</option>
+                <option>-R--enable-native-access=ALL-UNNAMED</option>
+                <option>-R--sun-misc-unsafe-memory-access=allow</option>
               </options>
             </configuration>
             <executions>

@@ -36,6 +36,13 @@
     <testSourceDirectory>src</testSourceDirectory>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- otherwise, maven.compiler.release in a settings.xml would override it -->
+          <release>${java.version}</release>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>

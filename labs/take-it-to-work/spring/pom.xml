@@ -43,6 +43,13 @@
     <finalName>monitor</finalName>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <!-- otherwise, maven.compiler.release in a settings.xml would override it -->
+          <release>${java.version}</release>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- a fast start -->

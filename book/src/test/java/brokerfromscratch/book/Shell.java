@@ -52,8 +52,8 @@ final class Shell {
         var broker = root.resolve("mini-broker/target/mini-broker.jar");
         options = new ArrayList<>(List.of("--class-path", classPath(root, broker), "--feedback", "normal"));
         options.addAll(startup);
-        options.addAll(List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC", "-R-Xlog:disable",
-            "-R-Dorg.slf4j.simpleLogger.defaultLogLevel=off"));
+        Processes.JAVA_OPTIONS.forEach(option -> options.add("-R" + option));
+        options.addAll(List.of("-R-Xlog:disable", "-R-Dorg.slf4j.simpleLogger.defaultLogLevel=off"));
         cacheOptions(root, broker).forEach(option -> options.add("-R" + option));
     }
 

@@ -2,6 +2,7 @@ package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.BrokerCache;
 import brokerfromscratch.brokers.machine.CleanStop;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +46,7 @@ public final class BrokerJar {
      * only the fast JIT compiler is used: the thorough one pays off after gigabytes, on a server (see PERFORMANCE.md).
      */
     private static List<String> command(List<String> flags, List<String> program) {
-        var words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-            "-XX:+UseSerialGC", "-XX:MaxNewSize=16m", "-XX:TieredStopAtLevel=1"));
+        var words = Processes.java("-Xmx256m", "-XX:MaxNewSize=16m");
         words.addAll(flags);
         words.addAll(CleanStop.options());
         words.addAll(program);

@@ -22,7 +22,8 @@ class BrokerJarTest {
         assertThat(command.get(0)).isEqualTo(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         assertThat(command.subList(1, command.size()))
             .filteredOn(word -> !word.equals("-Dminibroker.stop.on.input=true"))        // only on Windows
-            .containsExactly("-Xmx256m", "-XX:+UseSerialGC", "-XX:MaxNewSize=16m", "-XX:TieredStopAtLevel=1",
+            .containsExactly("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow", "-Xmx256m", "-XX:MaxNewSize=16m",
                 "-jar", jar.toString(), root.resolve("server.properties").toString());
     }
 }

@@ -30,7 +30,7 @@ class BuildTest {
     @DisplayName("shows the reason of a failure, and what to do")
     void failedBuild() throws Exception {
         assertThat(build("Could not create local repository at /home/me/.m2/repository -> [Help 1]"))
-            .contains("[ERROR] Could not create local repository at /home/me/.m2/repository\n", "cannot write to a folder");
+            .contains("[ERROR] Could not create local repository at /home/me/.m2/repository\n", "<localRepository>");
     }
 
     @Test

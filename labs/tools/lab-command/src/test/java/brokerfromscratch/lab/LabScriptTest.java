@@ -42,10 +42,10 @@ class LabScriptTest {
         write(folder.resolve("bin/java"), REPEATS_ITS_ARGUMENTS);
         var lab = project().resolve("lab");
 
-        assertThat(said(lab + " run --port 0")).contains("-Dlab.become=true");
-        assertThat(said(lab + " run")).contains("-Dlab.become=true");
-        assertThat(said(lab + " run --brokers 3 --port 0")).doesNotContain("-Dlab.become=true");
-        assertThat(said(lab + " run --port 0 --brokers=3")).doesNotContain("-Dlab.become=true");
+        assertThat(said(lab + " run --port 0")).contains("-Dlab.become=");
+        assertThat(said(lab + " run")).contains("-Dlab.become=");
+        assertThat(said(lab + " run --brokers 3 --port 0")).doesNotContain("-Dlab.become=");
+        assertThat(said(lab + " run --port 0 --brokers=3")).doesNotContain("-Dlab.become=");
     }
 
     @Test
@@ -83,14 +83,53 @@ class LabScriptTest {
     }
 
     @Test
-    @DisplayName("says which Java it has found if that cannot compile for Java 25")
-    void noJdk() throws Exception {
-        assertThat(saidWithJava("21.0.2")).startsWith("lab: Java 21.0.2 was found (").contains("25 or newer is needed");
-        assertThat(saidWithJava("26-ea")).startsWith("lab: There is no compiler in Java 26-ea").contains("a JDK is needed");
+    @DisplayName("becomes only the command line that lab has written for it, and shows what the JVM prints")
+    void warningOfTheJvm() throws Exception {
+        write(folder.resolve("bin/java"), """
+            echo '[0.001s][warning][pagesize] no large pages'
+            for word; do case $word in -Dlab.become=*) echo "echo 'the broker'" > "${word#*=}"; esac; done""");
+        var state = Files.createDirectories(project().resolve("target/lab"));
+
+        assertThat(said(project().resolve("lab") + " run")).isEqualTo("[0.001s][warning][pagesize] no large pages\nthe broker\n");
+        assertThat(state).isEmptyDirectory();
     }
 
-    private String saidWithJava(String version) throws Exception {
-        write(folder.resolve("bin/java"), "[ \"$1\" = -version ] && echo 'openjdk version \"" + version + "\"'");
+    @Test
+    @DisplayName("says which Java it has found if that cannot compile for Java 25")
+    void noJdk() throws Exception {
+        assertThat(saidWithJava("21.0.2", "error: release version 25 not supported")).startsWith("lab: Java 21.0.2 was found (")
+            .contains("25 or newer is needed");
+        assertThat(saidWithJava("26-ea", "java.lang.module.FindException: Module jdk.compiler not found"))
+            .startsWith("lab: There is no compiler in Java 26-ea").contains("a JDK is needed");
+    }
+
+    @Test
+    @DisplayName("shows the compiler's own reason if that proves no cause")
+    void brokenCompiler() throws Exception {
+        assertThat(saidWithJava("25.0.3", "java.lang.OutOfMemoryError: Metaspace"))
+            .endsWith("doesn't start:\njava.lang.OutOfMemoryError: Metaspace\n").doesNotContain("Install");
+    }
+
+    @Test
+    @DisplayName("shows the reason of a Java that doesn't start, once, and doesn't call it missing")
+    void javaDoesNotStart() throws Exception {
+        assertThat(said("JAVA_TOOL_OPTIONS=-Xmx1k " + project().resolve("lab") + " list; echo $?")).startsWith("lab: ")
+            .containsOnlyOnce("Too small maximum heap").doesNotContain("Install").endsWith("\n1\n");
+    }
+
+    @Test
+    @DisplayName("says what to install if there is no Java in JAVA_HOME")
+    void noJava() throws Exception {
+        assertThat(said("JAVA_HOME='" + folder + "' " + project().resolve("lab") + " list"))
+            .contains("there is no java in its bin", "Install a JDK");
+    }
+
+    private String saidWithJava(String version, String refusal) throws Exception {
+        write(folder.resolve("bin/java"), """
+            case $* in
+                *javac*|*UpToDate) echo '%s'; exit 1 ;;
+                *) echo 'openjdk version "%s"'
+            esac""".formatted(refusal, version));
         return said(project().resolve("lab") + " list");
     }
 

@@ -22,6 +22,9 @@ import java.util.zip.CRC32;
  * <p>The JVM trusts this file. JDK 25.0.3 runs the cached classes even if their jar has changed, and a damaged file can crash it.
  * So a stamp beside the cache lists all that it was made from, and its checksum. A cache is used only while its stamp is true.
  *
+ * <p>The cache holds no machine code ({@code -XX:-AOTAdapterCaching}). That code would crash on a processor without the same
+ * instructions, as after somebody has copied a virtual machine.
+ *
  * @param jars the class path of the training run. A JVM that uses the cache must have them first on its own
  */
 public record AotCache(Path file, List<Path> jars) {
@@ -69,7 +72,8 @@ public record AotCache(Path file, List<Path> jars) {
             var configuration = "-XX:AOTConfiguration=" + recording.getFileName();
             var exitCode = run(java, List.of("-XX:AOTMode=record", configuration), training);
             if (exitCode == 0) {
-                exitCode = run(java, List.of("-XX:AOTMode=create", configuration, "-XX:AOTCache=" + part.getFileName()));
+                exitCode = run(java, List.of("-XX:AOTMode=create", configuration, "-XX:AOTCache=" + part.getFileName(),
+                    "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
             }
             if (exitCode == 0 && Files.exists(part)) {
                 Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);

@@ -27,6 +27,7 @@ public record Maven(Path root, String job) {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final Pattern ERROR = Pattern.compile("\\[(ERROR|FATAL)]\\s+\\S.*");
     private static final Pattern MANUAL = Pattern.compile("] \\[Help \\d|[Rr]e-run Maven|please read|resume the build| -rf :");
+    private static final Pattern PROGRESS = Pattern.compile("\\[(INFO|WARNING)].*");
     private static final Pattern DAMAGED = Pattern.compile("(?:Non-parseable POM|error reading) (.+?\\.(?:pom|jar))[:;]");
     private static final Pattern JAVA_VERSION = Pattern.compile("Java version: (?:1\\.)?(\\d+)");
     /** Versions before 3.10, which is what the pom requires. */
@@ -42,10 +43,21 @@ public record Maven(Path root, String job) {
      * @throws BrokerFailure if Maven is missing or too old
      */
     public static void requireSupportedVersion() {
-        var tooOld = TOO_OLD.matcher(about().orElseThrow(() -> new BrokerFailure(NO_MAVEN)));
+        var about = about();
+        if (!about.contains("Apache Maven") && !isOnPath()) {
+            throw new BrokerFailure(NO_MAVEN);
+        }
+        var tooOld = TOO_OLD.matcher(about);
         if (tooOld.find()) {
             throw new BrokerFailure("Maven " + tooOld.group(1) + " was found; 3.10 or newer is needed.\n" + HOW_TO_GET_MAVEN);
         }
+    }
+
+    /** Returns true if a folder on the PATH has a file that starts Maven, even one that doesn't work. */
+    public static boolean isOnPath() {
+        var names = WINDOWS ? List.of("mvn.cmd", "mvn.bat", "mvn.exe") : List.of("mvn");
+        return Stream.ofNullable(System.getenv("PATH")).flatMap(path -> Stream.of(path.split(File.pathSeparator)))
+            .anyMatch(folder -> names.stream().anyMatch(name -> new File(folder.replace("\"", ""), name).isFile()));
     }
 
     public Path log() {
@@ -74,6 +86,8 @@ public record Maven(Path root, String job) {
         }
         if (STOPPED.contains(exitCode)) {
             throw new BrokerFailure("Maven was stopped before it could " + purpose + ".");
+        } else if (exitCode != 0 && !isOnPath()) {          // on Windows, cmd starts even then
+            throw new BrokerFailure(NO_MAVEN);
         } else if (exitCode != 0) {
             throw new BrokerFailure("Maven could not %s:%n%s%n%sThe complete output: %s"
                 .formatted(purpose, explanationOf(Files.readString(log())), remark, log()));
@@ -103,15 +117,15 @@ public record Maven(Path root, String job) {
      * Homebrew's Maven uses its own JDK unless JAVA_HOME is set.
      */
     public static Optional<Integer> ownJava() {
-        return about().flatMap(about -> JAVA_VERSION.matcher(about).results().findFirst())
-            .map(found -> Integer.valueOf(found.group(1)));
+        return JAVA_VERSION.matcher(about()).results().findFirst().map(found -> Integer.valueOf(found.group(1)));
     }
 
-    private static Optional<String> about() {
+    /** Returns what Maven says about itself, or an empty text if it can't be started. */
+    private static String about() {
         try {
-            return Optional.of(Processes.run(command("--version")).output());
-        } catch (IOException noMaven) {
-            return Optional.empty();
+            return Processes.run(command("--version")).output();
+        } catch (IOException _) {
+            return "";
         }
     }
 
@@ -134,42 +148,37 @@ public record Maven(Path root, String job) {
             maven.getOutputStream().close();
             return maven;
         } catch (IOException e) {
-            throw new BrokerFailure(NO_MAVEN);
+            throw new BrokerFailure(isOnPath() ? "Maven doesn't start: " + e.getMessage() : NO_MAVEN);
         }
     }
 
-    /** Returns the first errors in Maven's output, and what to do about them. */
+    /**
+     * Returns the first errors in Maven's output, and advice if they prove the cause. If there are none, Maven's script or its
+     * JVM has failed, and their lines are shown instead.
+     */
     static String explanationOf(String output) {
         var errors = output.lines().filter(ERROR.asMatchPredicate()).filter(MANUAL.asPredicate().negate())
             .map(line -> line.replaceFirst(" -> \\[Help \\d+]$", "")).filter(ERROR.asMatchPredicate()).toList();
-        var shown = (errors.isEmpty() ? output.lines() : errors.stream()).limit(SHOWN_LINES);
-        return String.join(System.lineSeparator(), Stream.concat(shown, adviceFor(output).lines()).toList());
+        var reasons = errors.isEmpty() ? output.lines().filter(PROGRESS.asMatchPredicate().negate()) : errors.stream();
+        var advice = adviceFor(String.join("\n", errors));
+        return String.join(System.lineSeparator(), Stream.concat(reasons.limit(SHOWN_LINES), advice.lines()).toList());
     }
 
-    private static String adviceFor(String output) {
-        var damaged = DAMAGED.matcher(output);
-        if (hasAny(output, "No space left", "not enough space")) {
+    /** Reads only errors, because a warning can be about a download that Maven has done without. */
+    private static String adviceFor(String errors) {
+        var damaged = DAMAGED.matcher(errors);
+        if (hasAny(errors, "No space left", "not enough space on the disk")) {
             return "The disk is full. Free some space, and repeat the command.";
-        } else if (hasAny(output, "Could not create local repository", "Permission denied", "Access is denied",
-            "Read-only file system")) {
-            return """
-                Maven cannot write to a folder. If it is the one for its downloads, you can choose another:
-                name it as <localRepository> in ~/.m2/settings.xml. With Maven 3, you can instead
-                set the environment variable MAVEN_OPTS to -Dmaven.repo.local=FOLDER""";
+        } else if (errors.contains("Could not create local repository")) {
+            return "To choose another folder for Maven's downloads, name it as <localRepository> in ~/.m2/settings.xml.";
         } else if (damaged.find()) {
-            return "An earlier download is damaged. Delete this file, and repeat the command: " + damaged.group(1);
-        } else if (hasAny(output, "'modelVersion' is missing", "is invalid, transitive dependencies")) {
-            return """
-                An earlier download is damaged, perhaps by a proxy's login page. Delete the artifact that Maven names from
-                its local repository (usually ~/.m2/repository), or delete that folder. Then repeat the command.""";
-        } else if (output.contains("no checksums available")) {
+            return "Delete this damaged file, and repeat the command: " + damaged.group(1);
+        } else if (errors.contains("no checksums available")) {
             return "Your mirror sends no checksums. If you trust it, remove --strict-checksums from .mvn/maven.config.";
-        } else if (hasAny(output, "Could not transfer", "Could not find artifact", "Unknown host", "Checksum validation")) {
-            return """
-                A download failed. Check your network, log in if it asks for that, and check the proxy or mirror in
-                ~/.m2/settings.xml. Then repeat the command.""";
+        } else if (errors.contains("Could not transfer")) {
+            return "A download failed. For the reasons that Maven gives, see \"Behind a proxy\" in labs/README.md.";
         }
-        return hasAny(output, "[INFO]", "[ERROR]") ? "" : HOW_TO_GET_MAVEN;
+        return "";
     }
 
     private static boolean hasAny(String output, String... parts) {

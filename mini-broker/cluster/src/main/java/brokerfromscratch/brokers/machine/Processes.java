@@ -11,6 +11,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Starts and ends the processes of the tools. No wait here can be interrupted, so that a clean-up always finishes. */
 public final class Processes {
+    /**
+     * The first two make a start fast. Without the others, a codec of kafka-clients makes the JVM ask for an option, which our
+     * user has no way to give.
+     */
+    public static final List<String> JAVA_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+        "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+
     /** @param output the standard output and the standard error, as one text */
     public record Ended(int exitCode, String output) {}
 
@@ -26,9 +33,10 @@ public final class Processes {
         return Path.of(System.getProperty("java.home"), "bin", program).toString();
     }
 
-    /** Returns the command {@code java} with options for a fast start, and then these words. The caller may add more. */
+    /** Returns the command {@code java} with {@link #JAVA_OPTIONS}, and then these words. The caller may add more. */
     public static List<String> java(String... words) {
-        var command = new ArrayList<>(List.of(jdk("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        var command = new ArrayList<>(List.of(jdk("java")));
+        command.addAll(JAVA_OPTIONS);
         command.addAll(List.of(words));
         return command;
     }

@@ -6,16 +6,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("When Maven fails, the explanation")
 class MavenTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        Could not create local repository at /m2        | cannot write to a folder
+        Could not create local repository at /m2        | <localRepository>
         Could not transfer x: No space left on device   | The disk is full
-        Could not transfer x: Unknown host              | Check your network
-        Could not find artifact x in company            | proxy or mirror
-        Checksum validation failed, expected <html>     | log in
+        Could not transfer x: Unknown host              | Behind a proxy
+        Could not transfer x: Checksum validation       | Behind a proxy
         Checksum validation: no checksums available     | remove --strict-checksums
         Non-parseable POM /my m2/x-1.pom: Expected root | repeat the command: /my m2/x-1.pom
         error reading /m2/x-1.jar; zip END not found    | repeat the command: /m2/x-1.jar
@@ -33,9 +33,19 @@ class MavenTest {
             .isEqualTo("[ERROR] A.java: ';' expected");
     }
 
-    @Test
-    @DisplayName("shows the shell's words if Maven has not even started")
-    void notStarted() {
-        assertThat(Maven.explanationOf("'mvn' is not recognized\n")).contains("'mvn' is not recognized", "Install Maven");
+    @ParameterizedTest
+    @ValueSource(strings = {"[WARNING] Could not transfer .meta/prefixes.txt: 403", "[WARNING] /m2/x.lock: Permission denied",
+        "[WARNING] The POM for x is invalid, transitive dependencies will not be available", "[INFO] No space left"})
+    @DisplayName("takes no advice from a line that isn't an error")
+    void onlyErrors(String line) {
+        assertThat(Maven.explanationOf(line + "\n[ERROR] A.java: ';' expected\n")).isEqualTo("[ERROR] A.java: ';' expected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[INFO] Building\n[WARNING] slow\n"})
+    @DisplayName("is the JVM's own reason if Maven has reported no error")
+    void withoutError(String before) {
+        assertThat(Maven.explanationOf(before.repeat(20) + "Unrecognized VM option 'MaxPermSize=1g'\n"))
+            .isEqualTo("Unrecognized VM option 'MaxPermSize=1g'");
     }
 }

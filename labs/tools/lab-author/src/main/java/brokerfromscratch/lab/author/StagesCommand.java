@@ -113,8 +113,8 @@ public final class StagesCommand implements AuthorTool {
     private String commandForApache() {
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
             + Repository.ofThisCommand().clusterJar();
-        return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" %s"
-            .formatted(Processes.jdk("java"), classPath, KafkaAsProgram.class.getName());
+        return "\"%s\" -Xmx512m %s -cp \"%s\" %s"
+            .formatted(Processes.jdk("java"), String.join(" ", Processes.JAVA_OPTIONS), classPath, KafkaAsProgram.class.getName());
     }
 
     private void tell(Proof proof) {

@@ -54,6 +54,9 @@ public final class Sandbox {
         USERS
         """;
     private static final Pattern INCLUDE = Pattern.compile("(?m)^\\s*include\\s+(/.*\\S)");
+    private static final Pattern FORBIDDEN = Pattern.compile("namespace|uid map|RTM_NEW");
+    private static final String ALLOW_NAMESPACES =
+        "Allow user namespaces for bwrap; on Ubuntu, an administrator does that with an AppArmor profile.";
     private static final String READ = "--ro-bind-try";
     private static final String WRITE = "--bind";
     private static final List<String> ISOLATION = List.of("--unshare-all", "--cap-drop", "ALL", "--new-session",
@@ -92,21 +95,26 @@ public final class Sandbox {
         var bwrap = bwrapIn(searchPath).orElseThrow(() ->
             new LabException("bubblewrap isn't installed. Install it, for example with: sudo apt install bubblewrap"));
         var sandbox = new Sandbox(bwrap, new TreeMap<>()).reading(SYSTEM.stream().map(Path::of).toList());
-        sandbox.require(List.of("/bin/sh", "-c", ":"), "the system forbids it (%s). Allow user namespaces for bwrap; on Ubuntu, "
-            + "an administrator does that with an AppArmor profile.");
+        var refusal = sandbox.whyFails(List.of("/bin/sh", "-c", ":"));
+        if (refusal.isPresent()) {
+            throw new LabException("bubblewrap fails (%s).%s".formatted(refusal.get(),
+                FORBIDDEN.matcher(refusal.get()).find() ? " " + ALLOW_NAMESPACES : ""));
+        }
         var withJava = sandbox.reading(jdk());
         // A JVM reads its security settings only when it needs them, as it does to make a temporary file.
-        withJava.require(Processes.java("-XshowSettings:security:providers", "-version"), "this JDK doesn't work in it, probably "
-            + "because it needs files outside its folder (%s). Set JAVA_HOME to one that doesn't, such as Eclipse Temurin.");
+        var failure = withJava.whyFails(Processes.java("-XshowSettings:security:providers", "-version"));
+        if (failure.isPresent()) {
+            throw new LabException(("this JDK doesn't start in it (%s). The sandbox needs a JDK that has all its files in its own "
+                + "folder, such as Eclipse Temurin.").formatted(failure.get()));
+        }
         return withJava;
     }
 
-    private void require(List<String> command, String otherwise) throws IOException {
+    /** Runs a command in this sandbox, and returns its reason if it fails. */
+    private Optional<String> whyFails(List<String> command) throws IOException {
         var trial = Processes.run(builder(command, Path.of("/")));
-        if (trial.exitCode() != 0) {
-            throw new LabException(otherwise.formatted(trial.output().lines().filter(line -> !line.isBlank())
-                .min(Comparator.comparing(line -> !line.matches(".*(Error|Exception).*"))).orElse("no reason")));
-        }
+        return trial.exitCode() == 0 ? Optional.empty() : Optional.of(trial.output().lines().filter(line -> !line.isBlank())
+            .min(Comparator.comparing(line -> !line.matches(".*(Error|Exception).*"))).orElse("exit code " + trial.exitCode()));
     }
 
     private static Optional<Path> bwrapIn(String searchPath) {

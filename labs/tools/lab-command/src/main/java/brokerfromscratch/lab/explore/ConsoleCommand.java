@@ -65,7 +65,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         var arguments = new ArrayList<>(List.of(port == null ? "default" : port.toString()));
         arguments.addAll(bootstrap == null ? newBrokers(repository) : runningCluster(repository));
         var opensBrowser = !noBrowser && Terminal.ofThisProcess().isInteractive();
-        var options = List.of("--enable-native-access=ALL-UNNAMED", "-Dconsole.opens.browser=" + opensBrowser);
+        var options = List.of("-Dconsole.opens.browser=" + opensBrowser);
         return ChildProcess.run(
             ChildProcess.java(repository.consoleJar().toString(), options, "brokerfromscratch.console.ConsoleMain", arguments),
             Map.of("LAB_CONSOLE_LOGIN", login()));

@@ -46,13 +46,14 @@ public final class DoctorCommand implements Callable<Integer> {
     /** The README and the workflow name it, too. All other texts say "25 or newer". */
     static final int NEWEST_TESTED_JAVA = 27;
     private static final String TESTED_JAVAS = Jdk.RELEASE + " to " + NEWEST_TESTED_JAVA;
+    private static final int SHOWN_LINES = 6;
     private static final String ACTIVE_PROXY =
         "/settings/proxies/proxy[normalize-space(host) and translate(normalize-space(active), 'FALSE', 'false') != 'false']";
 
     /** NOTE: it doesn't concern a learner. WARN: there may be a problem later. FAIL: the labs cannot work. */
     enum Level { OK, NOTE, WARN, FAIL }
 
-    /** @param help how to solve the problem; empty if there is none */
+    /** @param help how to solve the problem, or the reason that a tool has given; empty if there is none */
     record Finding(Level level, String about, String found, String help) {}
 
     @Override
@@ -82,9 +83,7 @@ public final class DoctorCommand implements Callable<Integer> {
     static int show(List<Finding> findings, Terminal terminal) {
         for (var finding : findings) {
             terminal.say("  %-5s %-10s %s", finding.level().name().toLowerCase(Locale.ROOT), finding.about(), finding.found());
-            if (!finding.help().isEmpty()) {
-                terminal.say("  %-5s %-10s -> %s", "", "", finding.help());
-            }
+            finding.help().lines().forEach(line -> terminal.say("  %-5s %-10s -> %s", "", "", line));
         }
         var failed = findings.stream().anyMatch(finding -> finding.level() == Level.FAIL);
         terminal.say("");
@@ -114,17 +113,16 @@ public final class DoctorCommand implements Callable<Integer> {
                     + "newest one."));
     }
 
-    /** Judges a command that was tried. It keeps the output of a failure, which may not happen a second time. */
+    /** Judges a command that was tried. It shows the end of a failure's output, and keeps all of it in a file. */
     static Finding tried(Repository repository, String about, String success, Processes.Ended trial) throws IOException {
         if (trial.exitCode() == 0) {
             return new Finding(Level.OK, about, success, "");
         }
         var log = repository.root().resolve("target/lab/doctor-" + about + ".log");
         Folders.write(log, trial.output());
-        var help = trial.output().contains("Error occurred during initialization of VM")
-            ? "Java didn't start. If JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS or _JAVA_OPTIONS is set, unset it and try again."
-            : "Close busy programs, let Java connect to 127.0.0.1 if a firewall asks, and try again.";
-        return new Finding(Level.FAIL, about, "the test run failed; see " + repository.show(log), help);
+        var lines = trial.output().lines().filter(line -> !line.isBlank()).toList();
+        var reason = String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
+        return new Finding(Level.FAIL, about, "the test run failed; see " + repository.show(log), reason);
     }
 
     private static Finding checks(Repository repository) throws IOException {
@@ -162,9 +160,12 @@ public final class DoctorCommand implements Callable<Integer> {
             maven.run("open labs", "--offline", "-f", "labs", "-N", "validate", "compiler:testCompile");
             return new Finding(Level.OK, "Maven", "finds the jars that your IDE needs, without a network", "");
         } catch (BrokerFailure e) {
-            if (!Files.readString(maven.log()).contains("[ERROR]")) {
+            if (!Maven.isOnPath()) {
                 return new Finding(Level.WARN, "Maven", "was not found, so the IDE's project was not tried",
                     "The lab command works without it, and most IDEs have their own.");
+            }
+            if (!Files.readString(maven.log()).contains("in offline mode")) {
+                return new Finding(Level.WARN, "Maven", "fails, so your IDE may not open the labs", e.getMessage());
             }
             return new Finding(Level.WARN, "Maven", "lacks jars that your IDE needs; see " + repository.show(maven.log()),
                 "The lab command works without them. " + (Files.exists(repository.bundledRepository())

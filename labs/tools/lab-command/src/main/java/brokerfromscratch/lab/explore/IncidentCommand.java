@@ -55,7 +55,7 @@ public final class IncidentCommand implements Callable<Integer> {
             return 0;
         }
         repository.requireBrokerJar();
-        var options = new ArrayList<>(List.of("--enable-native-access=ALL-UNNAMED", "-Dlab.root=" + repository.root()));
+        var options = new ArrayList<>(List.of("-Dlab.root=" + repository.root()));
         if (seed != null) {
             options.add("-Dincident.seed=" + seed);
         }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Jdk;
@@ -35,7 +36,6 @@ import picocli.CommandLine.Parameters;
         + "It also has your Kafka Streams programs from labs 12 and 23, and says whose code runs.",
     "To run a file, use --script or a pipe."})
 public final class JShellCommand implements Callable<Integer> {
-    private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
     private static final String OWN_COMMANDS = "commands.jsh";
     /** The labs whose programs can run on the small broker. The second one uses a class of the first. */
     private static final List<String> STREAMS_LABS = List.of("12", "23");
@@ -175,7 +175,7 @@ public final class JShellCommand implements Callable<Integer> {
     private static List<String> options(List<Path> classPath, List<Path> startup) {
         var options = new ArrayList<>(List.of("--class-path", ChildProcess.joined(classPath), "--startup", "DEFAULT"));
         startup.forEach(file -> options.addAll(List.of("--startup", file.toString())));
-        options.addAll(FAST_START);
+        Processes.JAVA_OPTIONS.forEach(option -> options.add("-R" + option));
         return options;
     }
 }

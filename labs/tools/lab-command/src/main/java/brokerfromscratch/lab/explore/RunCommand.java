@@ -6,7 +6,7 @@ import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.brokers.machine.CleanStop;
 import brokerfromscratch.brokers.machine.Ports;
-import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
@@ -19,6 +19,7 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.sites.ControlPort;
 import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Prints the command line of a broker, and the script replaces itself with that process ({@code exec}). So signals reach the
+ * Gives the script the command line of a broker, and it replaces itself with that process ({@code exec}). So signals reach the
  * broker, and the exit code is the broker's. On Windows, which has no {@code exec}, the broker is a child of this process.
  */
 @Command(name = "run", description = {
@@ -50,8 +51,8 @@ import picocli.CommandLine.Spec;
         + "From lab 36 on, it can start three nodes. The subcommands are the same, but stop kills the node.",
     "The small broker creates no topic by itself, so create yours first: ./lab kafka topics --create --topic readings"})
 public final class RunCommand implements Callable<Integer> {
-    /** Tells the script to replace itself with the command line that was printed. */
-    static final int EXEC_OUTPUT = 100;
+    /** The file from which the script reads the command line that it will become; null if no script waits for one. */
+    private static final String FOR_SCRIPT = System.getProperty("lab.become");
 
     @Spec
     private CommandSpec spec;
@@ -233,10 +234,8 @@ public final class RunCommand implements Callable<Integer> {
         allowOnly(List.of("--port", "--data", "--brokers", "--finished", "--empty"),
             "is for the large broker, not for lab " + lab.lab());
         var choice = new OwnBrokerChoice(repository, lab, finished, brokers);
-        if (Boolean.getBoolean("lab.become")) {           // the script holds our output back, so let it start this command again
-            var again = Processes.java("-Dlab.root=" + repository.root(), "-jar", repository.commandJar().toString());
-            again.addAll(spec.root().commandLine().getParseResult().originalArgs());
-            return start(again);
+        if (FOR_SCRIPT != null) {                         // the script must become this command, so that signals reach it
+            return start(ChildProcess.lab(repository, List.of(), spec.root().commandLine().getParseResult().originalArgs()));
         }
         ports().forEach(RunCommand::requireFreePort);
         var folder = dataFolder(choice.usualFolder());
@@ -289,7 +288,7 @@ public final class RunCommand implements Callable<Integer> {
         try {
             var folder = Files.createDirectories(wanted.toAbsolutePath().normalize());
             var self = ProcessHandle.current();
-            var lasting = Boolean.getBoolean("lab.become") ? self.parent().orElse(self) : self;
+            var lasting = FOR_SCRIPT != null ? self.parent().orElse(self) : self;
             RunningClusters.of(Repository.ofThisCommand()).add(lasting, typedWithoutSettings(), folder);
             return folder;
         } catch (FileSystemException e) {
@@ -320,9 +319,10 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private static int start(List<String> command) throws IOException, InterruptedException {
-        if (Boolean.getBoolean("lab.become")) {
-            System.out.println(command.stream().map(OperatingSystem::quotedForShell).collect(Collectors.joining(" ")));
-            return EXEC_OUTPUT;
+        if (FOR_SCRIPT != null) {
+            var line = command.stream().map(OperatingSystem::quotedForShell).collect(Collectors.joining(" "));
+            Files.writeString(Path.of(FOR_SCRIPT), line, Charset.forName(System.getProperty("sun.jnu.encoding")));
+            return 0;
         }
         var broker = new ProcessBuilder(command).inheritIO().redirectInput(CleanStop.input()).start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(broker), "ending"));

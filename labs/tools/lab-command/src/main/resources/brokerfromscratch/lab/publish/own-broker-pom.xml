@@ -7,7 +7,6 @@
   <version>1.0</version>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -64,6 +63,10 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler.plugin.version@</version>
+        <configuration>
+          <!-- not as a property, because a settings.xml would override that -->
+          <release>25</release>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

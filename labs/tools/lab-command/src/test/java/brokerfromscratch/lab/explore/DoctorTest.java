@@ -70,11 +70,12 @@ class DoctorTest {
     }
 
     @Test
-    @DisplayName("points to Java's options if a JVM didn't start")
-    void javaOptions(@TempDir Path root) throws IOException {
-        var trial = new Processes.Ended(1, "Error occurred during initialization of VM");
+    @DisplayName("shows the last words of a command that has failed, and guesses no cause")
+    void reason(@TempDir Path root) throws IOException {
+        var reason = "Error occurred during initialization of VM\nToo small maximum heap";
 
-        assertThat(DoctorCommand.tried(new Repository(root), "labs", "work", trial).help()).contains("JAVA_TOOL_OPTIONS");
+        assertThat(DoctorCommand.tried(new Repository(root), "labs", "work", new Processes.Ended(1, reason + "\n\n")).help())
+            .isEqualTo(reason);
     }
 
     @ParameterizedTest

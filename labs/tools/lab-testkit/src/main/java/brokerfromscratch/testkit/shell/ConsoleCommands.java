@@ -39,7 +39,7 @@ public final class ConsoleCommands {
 
     private static void start(Path jar, String bootstrapServers) throws IOException {
         process = new ProcessBuilder(Processes.java("-Xmx512m", "-Duser.language=", "-Duser.region=",
-            "--enable-native-access=ALL-UNNAMED", "-cp", jar.toString(), "brokerfromscratch.console.ConsoleMain",
+            "-cp", jar.toString(), "brokerfromscratch.console.ConsoleMain",
             "default", "connect", bootstrapServers)).redirectErrorStream(true).start();
         var output = process.inputReader();
         var before = new StringBuilder();

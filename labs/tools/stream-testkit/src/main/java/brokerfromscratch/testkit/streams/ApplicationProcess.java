@@ -31,6 +31,7 @@ public final class ApplicationProcess implements AutoCloseable {
                     + File.pathSeparator + Path.of(program.getProtectionDomain().getCodeSource().getLocation().toURI());
             var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                    "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                     "-Dorg.slf4j.simpleLogger.log.org.apache.kafka=error",
                     "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
                     "-cp", classPath, ApplicationProcess.class.getName(), program.getName()));
