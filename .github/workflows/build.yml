@@ -1,5 +1,6 @@
-# Runs the README's two commands on each system, and the long command on Linux. If they pass on Linux, it publishes the
-# book with the manuals and the Javadoc from main, and attaches the jars, the PDFs and the archive for classes to a tag.
+# Runs the README's two commands on each system. On Linux, it adds the long command, and for a tag the tests for a release.
+# If they pass on Linux, it publishes the book with the manuals and the Javadoc from main, and attaches the jars, the PDFs
+# and the archive for classes to a tag.
 # The jars' version has no -SNAPSHOT: the tag vN gets mini-broker-N.jar, mini-broker-junit-N.jar and the offline archive.
 # It is off unless the repository variable RUN_WORKFLOW is true, because readers push this file to their own repositories.
 # A pull request from a fork gets no variables, so its tests run if the repository it goes to has the topic run-workflow.
@@ -22,7 +23,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        goals: [verify, verify -Plong]
+        goals: [verify, verify -Plong, verify -Prelease-tests]
+        exclude:
+          - goals: ${{ github.ref_type != 'tag' && 'verify -Prelease-tests' || '' }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -30,8 +33,8 @@ jobs:
       - uses: ./.github/actions/tools
       # The image's Chromium is only unpacked, so AppArmor denies it a sandbox. Without it, the tests use Google Chrome.
       - run: sudo rm -f /usr/bin/chromium /usr/bin/chromium-browser
-      # For the sandbox of `lab grade`, which only the long command tests. Ubuntu's AppArmor would deny it a network of its own.
-      - if: contains(matrix.goals, 'long')
+      # For the sandbox of `lab grade`, which `mvn verify` doesn't test. Ubuntu's AppArmor would deny it a network of its own.
+      - if: matrix.goals != 'verify'
         run: sudo apt-get update -q && sudo apt-get install -qy bubblewrap && sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: ./lab demo
       - run: mvn -B -ntp ${{ matrix.goals }}
