@@ -84,7 +84,23 @@
     <!-- The tags of tests that run (empty: all), and that do not. `lab author verify` runs the labs' checks with
          random calls, and their end-to-end tests ("moments"). Tests with `by-name` run only with -Dtest. -->
     <groups/>
-    <excludedGroups>long,by-name,random-calls,moment</excludedGroups>
+    <never.in.a.build>by-name,random-calls,moment</never.in.a.build>
+    <excludedGroups>long,release,${never.in.a.build}</excludedGroups>
+    <!-- Whose tests run; "Build and test" in CONTRIBUTING.md has the tiers and the areas. A module belongs to the brokers, unless
+         it sets maven.test.skip to another of these. Plain `mvn verify` leaves out the tests of all tools and of the book. -->
+    <skip.other.areas>false</skip.other.areas>
+    <skip.brokers>${skip.other.areas}</skip.brokers>
+    <skip.lab.proofs>${skip.other.areas}</skip.lab.proofs>
+    <skip.brokers.tools>true</skip.brokers.tools>
+    <skip.lab>true</skip.lab>
+    <skip.book>true</skip.book>
+    <maven.test.skip>${skip.brokers}</maven.test.skip>
+    <site.skip>${skip.other.areas}</site.skip>
+    <!-- the phase in which lab-testkit makes the Javadoc, and whether the book's site gets it -->
+    <javadoc.phase>none</javadoc.phase>
+    <book.javadoc>false</book.javadoc>
+    <!-- true: a simulation of the large broker runs only a tenth of its seeds -->
+    <seeds.few>false</seeds.few>
     <!-- without language and region, because tests compare texts with numbers in them -->
     <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Duser.language= -Duser.region=</test.jvm.options>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -808,28 +824,102 @@
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
       </properties>
     </profile>
-    <!-- -Plong: only the tests with the tag `long` -->
+    <!-- -Plong, the second tier: the tests that plain `mvn verify` leaves out, except those with the tag `release` -->
     <profile>
       <id>long</id>
       <modules>
-        <!-- it has no parent, so all its tests run -->
+        <!-- the first four have no parent, so all their tests run -->
         <module>labs/take-it-to-work</module>
         <module>labs/take-it-to-work/cassandra</module>
-        <module>labs/spring-failure-tests</module>
         <module>labs/take-it-to-work/spring</module>
+        <module>labs/spring-failure-tests</module>
+        <module>labs/tools/playground-compiler</module>
+      </modules>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups>release,${never.in.a.build}</excludedGroups>
+        <skip.brokers.tools>false</skip.brokers.tools>
+        <skip.lab>false</skip.lab>
+        <skip.book>false</skip.book>
+        <seeds.few>true</seeds.few>
+        <javadoc.phase>process-classes</javadoc.phase>
+        <book.javadoc>true</book.javadoc>
+      </properties>
+    </profile>
+    <!-- -Prelease-tests: the second and the third tier. It isn't called `release`, which many a settings.xml activates -->
+    <profile>
+      <id>release-tests</id>
+      <modules>
+        <module>labs/take-it-to-work</module>
+        <module>labs/take-it-to-work/cassandra</module>
+        <module>labs/take-it-to-work/spring</module>
+        <module>labs/spring-failure-tests</module>
         <module>labs/tools/playground-compiler</module>
         <module>labs/tools/archive-proof</module>
       </modules>
       <properties>
-        <groups>long</groups>
-        <excludedGroups>by-name,random-calls,moment</excludedGroups>
+        <groups>long,release</groups>
+        <excludedGroups>${never.in.a.build}</excludedGroups>
+        <skip.brokers.tools>false</skip.brokers.tools>
+        <skip.lab>false</skip.lab>
+        <skip.book>false</skip.book>
+        <javadoc.phase>process-classes</javadoc.phase>
+        <book.javadoc>true</book.javadoc>
       </properties>
     </profile>
-    <!-- -Plong -Pall: the other tests, too -->
+    <!-- -Pbrokers, -Plab and -Pbook: all three tiers of one area. They can be combined -->
     <profile>
-      <id>all</id>
+      <id>brokers</id>
+      <modules>
+        <module>labs/take-it-to-work</module>
+        <module>labs/take-it-to-work/cassandra</module>
+        <module>labs/take-it-to-work/spring</module>
+      </modules>
       <properties>
-        <groups/>
+        <excludedGroups>${never.in.a.build}</excludedGroups>
+        <skip.other.areas>true</skip.other.areas>
+        <skip.brokers>false</skip.brokers>
+        <skip.brokers.tools>false</skip.brokers.tools>
+      </properties>
+    </profile>
+    <profile>
+      <id>lab</id>
+      <modules>
+        <module>labs/spring-failure-tests</module>
+      </modules>
+      <properties>
+        <excludedGroups>${never.in.a.build}</excludedGroups>
+        <skip.other.areas>true</skip.other.areas>
+        <skip.lab>false</skip.lab>
+        <skip.lab.proofs>false</skip.lab.proofs>
+      </properties>
+    </profile>
+    <profile>
+      <id>book</id>
+      <modules>
+        <module>labs/tools/playground-compiler</module>
+        <module>labs/tools/archive-proof</module>
+      </modules>
+      <properties>
+        <excludedGroups>${never.in.a.build}</excludedGroups>
+        <skip.other.areas>true</skip.other.areas>
+        <skip.book>false</skip.book>
+        <site.skip>false</site.skip>
+        <javadoc.phase>process-classes</javadoc.phase>
+        <book.javadoc>true</book.javadoc>
+      </properties>
+    </profile>
+    <!-- -Djavadoc: the book's site gets the Javadoc of the promised classes -->
+    <profile>
+      <id>javadoc</id>
+      <activation>
+        <property>
+          <name>javadoc</name>
+        </property>
+      </activation>
+      <properties>
+        <javadoc.phase>process-classes</javadoc.phase>
+        <book.javadoc>true</book.javadoc>
       </properties>
     </profile>
     <!-- -Pgenerate: only the tests that compare a generated file, and each writes its file first. A module names its own
@@ -839,7 +929,8 @@
     <profile>
       <id>generate</id>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
+        <skip.brokers>true</skip.brokers>
+        <skip.lab.proofs>true</skip.lab.proofs>
         <excludedGroups/>
       </properties>
       <build>
@@ -934,6 +1025,9 @@
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <groups/>
         <excludedGroups/>
+        <skip.brokers.tools>false</skip.brokers.tools>
+        <skip.lab>false</skip.lab>
+        <skip.book>false</skip.book>
         <surefire.failIfNoSpecifiedTests>${failIfNoTests}</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>${failIfNoTests}</failsafe.failIfNoSpecifiedTests>
         <skipTests>${isOnlyBuilt}</skipTests>
@@ -978,7 +1072,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- -Dbook.only=PATTERN skips all tests but the book's; its profile of the same name turns those on again -->
+    <!-- -Dbook.only=PATTERN skips all tests but the book's; its profile of the same name chooses among those -->
     <profile>
       <id>some-pages</id>
       <activation>
@@ -987,7 +1081,9 @@
         </property>
       </activation>
       <properties>
-        <skipTests>true</skipTests>
+        <skip.brokers>true</skip.brokers>
+        <skip.lab.proofs>true</skip.lab.proofs>
+        <skip.book>false</skip.book>
       </properties>
     </profile>
     <!-- `lab` builds with -Dlab.jars: no tests, no library that only our own tests need, and sources for the learner's IDE -->
@@ -999,7 +1095,11 @@
         </property>
       </activation>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
+        <skip.brokers>true</skip.brokers>
+        <skip.lab.proofs>true</skip.lab.proofs>
+        <skip.brokers.tools>true</skip.brokers.tools>
+        <skip.lab>true</skip.lab>
+        <skip.book>true</skip.book>
         <fixtures.folder>none</fixtures.folder>
         <shared.sources>none</shared.sources>
       </properties>

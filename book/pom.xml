@@ -13,15 +13,36 @@
   <description>The book's site, made by Asciidoctor and a small program; its tests run whatever is printed in it</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.book}</maven.test.skip>
+    <groups/>
     <!-- any other value: the pages are rewritten -->
     <book.update>no</book.update>
-    <!-- true in the profiles in which `testkit` has made the Javadoc before -->
-    <book.javadoc>false</book.javadoc>
     <!-- true while `lab book` serves the pages that are ready; see Drafts.java -->
     <book.drafts>false</book.drafts>
-    <site.skip>false</site.skip>
-    <!-- the regular tests only read, and no other module is left to use the second core -->
-    <forkCount>2</forkCount>
+    <scripts.skip>true</scripts.skip>
+    <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
+      labs/tools/lab-command/src/main/resources/brokerfromscratch/lab/pages/not-ready.js
+      labs/tools/web-console/src/main/resources/page/queues.js
+      labs/tools/web-console/src/main/resources/page/graphs.js
+      book/theme/engine.js
+      book/theme/reading.js
+      book/theme/search.js
+      book/theme/search-text.js
+      book/theme/playground.js
+      book/theme/playground/answer.js
+      book/theme/playground/board.js
+      book/theme/playground/dom.js
+      book/theme/playground/drawers.js
+      book/theme/playground/game.js
+      book/theme/playground/hotspots.js
+      book/theme/playground/menu.js
+      book/theme/playground/outcome.js
+      book/theme/playground/tabs.js
+      book/theme/playground/wins.js
+      slides/theme/breaks.js
+      slides/theme/deck.js
+      slides/theme/recordings.js</player.scripts>
   </properties>
 
   <dependencies>
@@ -224,6 +245,35 @@
               </arguments>
             </configuration>
           </execution>
+          <!-- The linter and the type checker. Only they need Node.js; npx keeps them outside of the repository. -->
+          <execution>
+            <id>lint</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${scripts.skip}</skip>
+              <executable>npx</executable>
+              <workingDirectory>${project.basedir}/..</workingDirectory>
+              <commandlineArgs>--yes --package=oxlint@1.101.0 oxlint --deny-warnings --deny=correctness --deny=suspicious
+                ${player.scripts}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>types</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${scripts.skip}</skip>
+              <executable>npx</executable>
+              <workingDirectory>${project.basedir}/..</workingDirectory>
+              <commandlineArgs>--yes --package=typescript@7.1.2 tsc --noEmit --allowJs --checkJs --strict --target es2023
+                --skipLibCheck ${player.scripts}</commandlineArgs>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- the tests need our jars, so Failsafe runs them -->
@@ -327,7 +377,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- the compiled brokers, for a site that needs no `lab book`; the profile `long` has them, too -->
+    <!-- the compiled brokers, for a site that needs no `lab book` -->
     <profile>
       <id>playground</id>
       <dependencies>
@@ -337,7 +387,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- -Djavadoc: the Javadoc of the promised classes; the profile `long` has it, too -->
+    <!-- see the parent's profile of this name -->
     <profile>
       <id>javadoc</id>
       <activation>
@@ -345,9 +395,6 @@
           <name>javadoc</name>
         </property>
       </activation>
-      <properties>
-        <book.javadoc>true</book.javadoc>
-      </properties>
       <dependencies>
         <dependency>
           <!-- only so that it is built before -->
@@ -390,6 +437,12 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- only so that it has written its pages, and its slow tests are over before our pages start their brokers -->
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>author</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.seleniumhq.selenium</groupId>
           <artifactId>selenium-chrome-driver</artifactId>
           <version>4.55.0</version>
@@ -412,7 +465,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- -Dbook.only=PATTERN runs what these pages print, although that test is long -->
+    <!-- -Dbook.only=PATTERN runs only what these pages print -->
     <profile>
       <id>some-pages</id>
       <activation>
@@ -421,22 +474,13 @@
         </property>
       </activation>
       <properties>
-        <skipTests>false</skipTests>
-        <it.test>PrintedTest</it.test>
+        <it.test>Printed*Test</it.test>
         <excludedGroups/>
       </properties>
     </profile>
     <!-- see the parent's profile of this name -->
     <profile>
       <id>generate</id>
-      <dependencies>
-        <dependency>
-          <!-- only so that it writes protocol.adoc and COMMANDS.md before -->
-          <groupId>brokerfromscratch</groupId>
-          <artifactId>author</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
       <properties>
         <maven.test.skip>false</maven.test.skip>
         <it.test>CodeHostTest#current</it.test>
@@ -444,83 +488,42 @@
         <site.skip>true</site.skip>
       </properties>
     </profile>
-    <!-- The linter and the type checker for the player. Only they need Node.js; npx keeps them outside of the repository. -->
+    <!-- the three profiles that run this module's tests -->
     <profile>
       <id>long</id>
+      <properties>
+        <scripts.skip>false</scripts.skip>
+      </properties>
       <dependencies>
-        <!-- only so that its slow tests are over before the pages start their brokers -->
-        <dependency>
-          <groupId>brokerfromscratch</groupId>
-          <artifactId>author</artifactId>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>playground-compiler</artifactId>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>release-tests</id>
       <properties>
-        <book.javadoc>true</book.javadoc>
-        <forkCount>1</forkCount>
-        <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
-          labs/tools/lab-command/src/main/resources/brokerfromscratch/lab/pages/not-ready.js
-          labs/tools/web-console/src/main/resources/page/queues.js
-          labs/tools/web-console/src/main/resources/page/graphs.js
-          book/theme/engine.js
-          book/theme/reading.js
-          book/theme/search.js
-          book/theme/search-text.js
-          book/theme/playground.js
-          book/theme/playground/answer.js
-          book/theme/playground/board.js
-          book/theme/playground/dom.js
-          book/theme/playground/drawers.js
-          book/theme/playground/game.js
-          book/theme/playground/hotspots.js
-          book/theme/playground/menu.js
-          book/theme/playground/outcome.js
-          book/theme/playground/tabs.js
-          book/theme/playground/wins.js
-          slides/theme/breaks.js
-          slides/theme/deck.js
-          slides/theme/recordings.js</player.scripts>
+        <scripts.skip>false</scripts.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>lint</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>npx</executable>
-                  <workingDirectory>${project.basedir}/..</workingDirectory>
-                  <commandlineArgs>--yes --package=oxlint@1.101.0 oxlint --deny-warnings --deny=correctness --deny=suspicious
-                    ${player.scripts}</commandlineArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>types</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>npx</executable>
-                  <workingDirectory>${project.basedir}/..</workingDirectory>
-                  <commandlineArgs>--yes --package=typescript@7.1.2 tsc --noEmit --allowJs --checkJs --strict --target es2023
-                    --skipLibCheck ${player.scripts}</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <dependencies>
+        <dependency>
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>playground-compiler</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>book</id>
+      <properties>
+        <scripts.skip>false</scripts.skip>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>playground-compiler</artifactId>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

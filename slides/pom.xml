@@ -14,7 +14,7 @@
   <description>The decks, put together from tagged pieces of the book by the book's own program</description>
 
   <properties>
-    <!-- `lab slides` (with -Dlab.jars) and the long command make the decks; `mvn verify` has no time for them -->
+    <!-- Only `lab slides` (with -Dlab.jars) makes the decks here. For the tests, the book's site does, because it includes them. -->
     <decks.skip>true</decks.skip>
   </properties>
 
@@ -67,7 +67,7 @@
 
   <profiles>
     <profile>
-      <id>long</id>
+      <id>lab-jars</id>
       <activation>
         <property>
           <name>lab.jars</name>

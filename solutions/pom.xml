@@ -63,6 +63,9 @@
                 <include>**/*Test.java</include>
                 <include>**/*Check.java</include>
               </includes>
+              <systemPropertyVariables>
+                <seeds.few>${seeds.few}</seeds.few>
+              </systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>

@@ -12,6 +12,12 @@
   <name>mini-broker/cluster-containers</name>
   <description>Nodes in containers: a module of its own, because Testcontainers is 24 MB that no learner needs</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.brokers.tools}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -12,6 +12,12 @@
   <name>mini-broker/cluster</name>
   <description>Clusters on one machine: for tests, JShell and the lab command</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.brokers.tools}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- only for the package minibroker.text -->

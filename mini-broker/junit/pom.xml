@@ -13,6 +13,9 @@
   <description>Brokers that fail on request, for the tests of other projects, with any Kafka client</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.brokers.tools}</maven.test.skip>
+    <groups/>
     <!-- the tests of this module use an old client, whose classes the broker cannot work with -->
     <kafka.version>3.9.1</kafka.version>
     <spring.version>7.1.1</spring.version>

@@ -13,6 +13,9 @@
   <description>Makes the archive for a class, and uses it. It is not in lab-proofs, whose tests need not wait for the slides</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.book}</maven.test.skip>
+    <groups/>
     <!-- it has only tests -->
     <maven.install.skip>true</maven.install.skip>
   </properties>

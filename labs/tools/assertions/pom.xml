@@ -12,6 +12,12 @@
   <name>labs/tools/assertions</name>
   <description>What the checks of a step are written with: steps, assertions, random calls and forced threads. It needs no broker</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

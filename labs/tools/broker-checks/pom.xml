@@ -56,6 +56,19 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- only so that the jar of the lab command is built before; the checks with Kafka's tools start it -->
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>lab-command</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -165,6 +178,7 @@
           <systemPropertyVariables>
             <mini-broker.jar>${project.basedir}/../../../mini-broker/target/mini-broker.jar</mini-broker.jar>
             <cluster>${checks.cluster}</cluster>
+            <seeds.few>${seeds.few}</seeds.few>
             <apache.kafka.libs>${apache.kafka.libs}</apache.kafka.libs>
           </systemPropertyVariables>
         </configuration>
@@ -221,42 +235,12 @@
         <checks.groups>needs-apache</checks.groups>
         <checks.excludedGroups/>
       </properties>
-      <dependencies>
-        <dependency>
-          <!-- only so that the jar of the lab command is built before; KafkaToolsCheck starts it -->
-          <groupId>brokerfromscratch</groupId>
-          <artifactId>lab-command</artifactId>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
     </profile>
     <profile>
       <id>long</id>
       <properties>
         <checks.forks>3</checks.forks>
       </properties>
-      <dependencies>
-        <dependency>
-          <!-- as above; MirrorMakerCheck starts it -->
-          <groupId>brokerfromscratch</groupId>
-          <artifactId>lab-command</artifactId>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
     </profile>
     <!-- mvn verify -pl labs/tools/broker-checks -am -Pkubernetes: the Helm chart, and its pods with podman -->
     <profile>

@@ -12,6 +12,12 @@
   <name>labs/tools/cluster-testkit</name>
   <description>@ClusterTest: gives a check a cluster, and stock clients with little patience</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

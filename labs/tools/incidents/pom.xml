@@ -12,6 +12,12 @@
   <name>labs/tools/incidents</name>
   <description>The clusters of `lab incident`: each has a problem, and a verdict that tells whether it is repaired</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -12,6 +12,12 @@
   <name>labs/tools/lab-author</name>
   <description>The commands for authors of labs: lab author</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

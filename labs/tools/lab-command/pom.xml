@@ -13,6 +13,11 @@
   <description>The lab command. It knows the broker only as a jar to start and a protocol to speak: no layer is on its class path</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+    <!-- All remaining modules wait for these tests. Each class has temporary folders of its own. -->
+    <forkCount>2</forkCount>
     <main.class>brokerfromscratch.lab.main.Lab</main.class>
     <!-- the commands for authors -->
     <manifest.class.path>../../lab-author/target/author-${project.version}.jar</manifest.class.path>
@@ -130,13 +135,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <!-- All remaining modules wait for these tests. Each class has temporary folders of its own. -->
-    <profile>
-      <id>long</id>
-      <properties>
-        <forkCount>2</forkCount>
-      </properties>
     </profile>
     <!-- see the parent's profile of this name -->
     <profile>

@@ -13,6 +13,7 @@
   <description>Proves that each lab fits its finished layer, and that what a release has promised is still there</description>
 
   <properties>
+    <maven.test.skip>${skip.lab.proofs}</maven.test.skip>
     <!-- it has only tests -->
     <maven.install.skip>true</maven.install.skip>
   </properties>

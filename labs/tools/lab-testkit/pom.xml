@@ -13,6 +13,9 @@
   <description>All that the checks of a lab can use, and what `lab jshell`, `lab compare` and `lab diagnose` run with a learner's classes</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
     <!-- for the jar with the sources -->
     <fixtures.folder>${project.basedir}/../..</fixtures.folder>
   </properties>
@@ -197,110 +200,95 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The Javadoc, in target/reports/apidocs. This module has the class path for it. The first step collects the kits' sources,
+           which are spread over modules and labs, and lists the files of the promised classes. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>promised</id>
+            <phase>${javadoc.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <delete dir="${project.build.directory}/promised"/>
+                <delete dir="${project.build.directory}/reports/apidocs"/>
+                <copy todir="${project.build.directory}/promised">
+                  <fileset dir="${project.basedir}/../../..">
+                    <include name="mini-broker/src/main/java/minibroker/EmbeddedBroker.java"/>
+                    <include name="mini-broker/src/main/java/minibroker/BrokerConfig.java"/>
+                    <include name="mini-broker/*/src/main/java/minibroker/testing/*"/>
+                    <include name="labs/tools/*/src/main/java/minibroker/simulator/*"/>
+                    <include name="mini-broker/*/src/main/java/brokerfromscratch/testkit/"/>
+                    <include name="labs/tools/*/src/main/java/brokerfromscratch/testkit/"/>
+                    <include name="labs/*/src/test/java/brokerfromscratch/testkit/"/>
+                    <!-- only Spring and Quarkus call these, and their libraries are not on this class path -->
+                    <exclude name="**/testing/Spring*"/>
+                    <exclude name="**/testing/Quarkus*"/>
+                    <exclude name="**/testing/ProductionProperties.java"/>
+                  </fileset>
+                  <regexpmapper from=".*/java/(.*)" to="\1" handledirsep="true"/>
+                </copy>
+                <loadfile srcFile="${project.basedir}/../lab-proofs/promised-signatures.txt" property="promised.files">
+                  <filterchain>
+                    <tokenfilter delimoutput=",">
+                      <!-- "a.b.C is a public class" becomes "a/b/C.java,a/b/package-info.java" -->
+                      <containsregex pattern="^([\w.]+) is a public .*" replace="\1"/>
+                      <replacestring from="." to="/"/>
+                      <replaceregex pattern="(.*)/(.*)" replace="\1/\2.java,\1/package-info.java"/>
+                    </tokenfilter>
+                    <replaceregex pattern=",$" replace=""/>
+                  </filterchain>
+                </loadfile>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <executions>
+          <execution>
+            <phase>${javadoc.phase}</phase>
+            <goals>
+              <goal>javadoc-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <sourcepath>${project.build.directory}/promised</sourcepath>
+          <sourceFileIncludes>${promised.files}</sourceFileIncludes>
+          <groups>
+            <group>
+              <title>A broker in your tests and programs</title>
+              <packages>minibroker.testing:minibroker</packages>
+            </group>
+            <group>
+              <title>JShell</title>
+              <packages>brokerfromscratch.testkit.shell</packages>
+            </group>
+            <group>
+              <title>The kit for authors</title>
+              <packages>brokerfromscratch.testkit*:minibroker.simulator</packages>
+            </group>
+          </groups>
+          <doctitle>Broker from Scratch ${project.version}</doctitle>
+          <windowtitle>Broker from Scratch</windowtitle>
+          <bottom><![CDATA[<a href="{@docRoot}/../manuals.html">The manuals of Broker from Scratch</a>]]></bottom>
+          <doclint>none</doclint>
+          <!-- as for the compiler: only with tests, and on the JDKs that we test -->
+          <failOnWarnings>${maven.compiler.failOnWarning}</failOnWarnings>
+          <detectOfflineLinks>false</detectOfflineLinks>
+          <use>false</use>
+          <notimestamp>true</notimestamp>
+          <quiet>true</quiet>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- The Javadoc, in target/reports/apidocs, with -Plong or -Djavadoc. This module has the class path for it. -->
-    <profile>
-      <id>long</id>
-      <activation>
-        <property>
-          <name>javadoc</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <!-- Collects the kits' sources, which are spread over modules and labs, and lists the files of the promised classes. -->
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.2.0</version>
-            <executions>
-              <execution>
-                <id>promised</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <exportAntProperties>true</exportAntProperties>
-                  <target>
-                    <delete dir="${project.build.directory}/promised"/>
-                    <delete dir="${project.build.directory}/reports/apidocs"/>
-                    <copy todir="${project.build.directory}/promised">
-                      <fileset dir="${project.basedir}/../../..">
-                        <include name="mini-broker/src/main/java/minibroker/EmbeddedBroker.java"/>
-                        <include name="mini-broker/src/main/java/minibroker/BrokerConfig.java"/>
-                        <include name="mini-broker/*/src/main/java/minibroker/testing/*"/>
-                        <include name="labs/tools/*/src/main/java/minibroker/simulator/*"/>
-                        <include name="mini-broker/*/src/main/java/brokerfromscratch/testkit/"/>
-                        <include name="labs/tools/*/src/main/java/brokerfromscratch/testkit/"/>
-                        <include name="labs/*/src/test/java/brokerfromscratch/testkit/"/>
-                        <!-- only Spring and Quarkus call these, and their libraries are not on this class path -->
-                        <exclude name="**/testing/Spring*"/>
-                        <exclude name="**/testing/Quarkus*"/>
-                        <exclude name="**/testing/ProductionProperties.java"/>
-                      </fileset>
-                      <regexpmapper from=".*/java/(.*)" to="\1" handledirsep="true"/>
-                    </copy>
-                    <loadfile srcFile="${project.basedir}/../lab-proofs/promised-signatures.txt" property="promised.files">
-                      <filterchain>
-                        <tokenfilter delimoutput=",">
-                          <!-- "a.b.C is a public class" becomes "a/b/C.java,a/b/package-info.java" -->
-                          <containsregex pattern="^([\w.]+) is a public .*" replace="\1"/>
-                          <replacestring from="." to="/"/>
-                          <replaceregex pattern="(.*)/(.*)" replace="\1/\2.java,\1/package-info.java"/>
-                        </tokenfilter>
-                        <replaceregex pattern=",$" replace=""/>
-                      </filterchain>
-                    </loadfile>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <executions>
-              <execution>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>javadoc-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-            <configuration>
-              <sourcepath>${project.build.directory}/promised</sourcepath>
-              <sourceFileIncludes>${promised.files}</sourceFileIncludes>
-              <groups>
-                <group>
-                  <title>A broker in your tests and programs</title>
-                  <packages>minibroker.testing:minibroker</packages>
-                </group>
-                <group>
-                  <title>JShell</title>
-                  <packages>brokerfromscratch.testkit.shell</packages>
-                </group>
-                <group>
-                  <title>The kit for authors</title>
-                  <packages>brokerfromscratch.testkit*:minibroker.simulator</packages>
-                </group>
-              </groups>
-              <doctitle>Broker from Scratch ${project.version}</doctitle>
-              <windowtitle>Broker from Scratch</windowtitle>
-              <bottom><![CDATA[<a href="{@docRoot}/../manuals.html">The manuals of Broker from Scratch</a>]]></bottom>
-              <doclint>none</doclint>
-              <!-- as for the compiler: only with tests, and on the JDKs that we test -->
-              <failOnWarnings>${maven.compiler.failOnWarning}</failOnWarnings>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <use>false</use>
-              <notimestamp>true</notimestamp>
-              <quiet>true</quiet>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

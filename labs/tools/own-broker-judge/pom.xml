@@ -12,6 +12,12 @@
   <name>labs/tools/own-broker-judge</name>
   <description>Judges the broker of labs 31 to 38 from outside</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

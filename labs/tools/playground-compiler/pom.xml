@@ -13,6 +13,9 @@
   <description>Compiles the playground and its brokers to JavaScript. Only -Pplayground and -Plong build it</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.book}</maven.test.skip>
+    <groups/>
     <teavm.version>0.16.0</teavm.version>
     <!-- true: the script keeps the names of classes and methods, for stack traces -->
     <playground.readable>false</playground.readable>

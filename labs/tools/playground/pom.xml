@@ -12,6 +12,12 @@
   <name>labs/tools/playground</name>
   <description>Three brokers in virtual time for the book's reader to break: moves go in, and scenes come out</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.book}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -13,6 +13,9 @@
   <description>The REST interface of the schema registry of lab 40, for `lab run --registry`</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.brokers.tools}</maven.test.skip>
+    <groups/>
     <main.class>brokerfromscratch.registry.RegistryMain</main.class>
   </properties>
 

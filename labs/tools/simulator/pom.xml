@@ -12,6 +12,12 @@
   <name>labs/tools/simulator</name>
   <description>Virtual time, a simulated disk and a simulated network: one seed decides everything</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.brokers.tools}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -12,6 +12,12 @@
   <name>labs/tools/stories</name>
   <description>Seeded stories in the simulator, which are shortened and drawn when they fail, and recordings</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -12,6 +12,12 @@
   <name>labs/tools/stream-testkit</name>
   <description>Compares what stream programs write, and stands in for their clients</description>
 
+  <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -13,28 +13,24 @@
   <name>labs/tools/style-rules</name>
   <description>The house rules that Checkstyle can check, once for all sources of the repository</description>
 
-  <properties>
-    <skip.phase>initialize</skip.phase>
-  </properties>
-
   <build>
     <plugins>
       <!-- Checkstyle is too slow for a plain `mvn verify` at the root, so it is skipped if Maven was started in another folder
-           and without -pl. The long command never skips it. -->
+           and without -pl. The profiles of the later tiers and of the areas, which all run the tag `long`, never skip it. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
             <id>skip-unless-selected</id>
-            <phase>${skip.phase}</phase>
+            <phase>initialize</phase>
             <goals>
               <goal>regex-property</goal>
             </goals>
             <configuration>
               <name>checkstyle.skip</name>
-              <value>started here: ${project.executionRoot}, -pl ${session.request.selectedProjects}</value>
-              <regex>started here: false, -pl \[]</regex>
+              <value>started here: ${project.executionRoot}, -pl ${session.request.selectedProjects}, without ${excludedGroups}</value>
+              <regex>started here: false, -pl \[], without long,.*</regex>
               <replacement>true</replacement>
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>
@@ -88,13 +84,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>long</id>
-      <properties>
-        <skip.phase>none</skip.phase>
-      </properties>
-    </profile>
-  </profiles>
 </project>

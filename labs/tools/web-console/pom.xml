@@ -13,6 +13,9 @@
   <description>The page of `lab console`. It knows brokers only as processes and by Kafka's protocol</description>
 
   <properties>
+    <!-- all its tests run from the second tier on, with or without the tag `long` -->
+    <maven.test.skip>${skip.lab}</maven.test.skip>
+    <groups/>
     <main.class>brokerfromscratch.console.ConsoleMain</main.class>
   </properties>
 

@@ -22,14 +22,19 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.condition.OS;
 
 /**
  * Most of the time goes into starting programs and waiting for brokers. So three pages run at the same time, and each page
  * with lab commands gets its own copy of the repository. All begin when the first test does.
+ *
+ * <p>This class runs what a reader of the recommended course meets, and {@link PrintedInVolumeTwoTest} runs the rest.
  */
-@DisplayName("What is printed in the book runs")
+@DisplayName("What is printed in the recommended course runs")
 @Tag("long")
+@TestInstance(Lifecycle.PER_CLASS)
 class PrintedTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path WORK = ROOT.resolve("book/target/printed");
@@ -39,16 +44,25 @@ class PrintedTest {
     private static final Pattern FAILED =
         Pattern.compile("(?m)^\\| {2}(Error:|Exception |State engine terminated|.* cannot be (invoked|instantiated|referenced))");
 
-    private static ExecutorService forSmallBroker;
-    private static ExecutorService forOthers;
-    private static SandboxRepository fresh;
-    private static Map<Path, Future<List<List<String>>>> sessions;
-    private static Map<Path, Future<List<List<String>>>> transcripts;
-    private static Map<Path, Future<String>> explorations;
+    /** The decks and labs of the recommended course, and two pages that are in no volume. */
+    private static final Pattern BESIDE_VOLUME_ONE =
+        Pattern.compile("(slides|labs)/(3[1-8]|12|19|23|26)-.*|README\\.md|book/jshell\\.adoc");
+
+    private ExecutorService forSmallBroker;
+    private ExecutorService forOthers;
+    private SandboxRepository fresh;
+    private Map<Path, Future<List<List<String>>>> sessions;
+    private Map<Path, Future<List<List<String>>>> transcripts;
+    private Map<Path, Future<String>> explorations;
+
+    /** Returns true if this class runs the file. */
+    boolean runs(Path file, Course course) {
+        return Volume.THIN.has(file, course) || BESIDE_VOLUME_ONE.matcher(Sources.slashes(file)).matches();
+    }
 
     /** The slowest kind comes first, so that the threads finish at about the same time. */
     @BeforeAll
-    static void begin() throws IOException {
+    void begin() throws IOException {
         forSmallBroker = Executors.newSingleThreadExecutor();
         forOthers = Executors.newFixedThreadPool(2);
         fresh = SandboxRepository.copyOf(ROOT, WORK.resolve("fresh"));
@@ -60,14 +74,14 @@ class PrintedTest {
             file -> new Shell(ROOT, WORK, labOf(file)).play(Files.readString(ROOT.resolve(file))));
     }
 
-    private static List<List<String>> inSandbox(Path page, Block.Kind kind) throws IOException, InterruptedException {
+    private List<List<String>> inSandbox(Path page, Block.Kind kind) throws IOException, InterruptedException {
         var sandbox = fresh.copyTo(WORK.resolve(Thread.currentThread().getName()));
         return OwnBrokerPage.isOne(page) ? new OwnBrokerPage(ROOT, page, sandbox).answers(blocks(page, kind))
             : Terminals.answers(sandbox, blocks(page, kind));
     }
 
     @AfterAll
-    static void end() {
+    void end() {
         forSmallBroker.shutdownNow();
         forOthers.shutdownNow();
     }
@@ -76,15 +90,16 @@ class PrintedTest {
         T of(Path file) throws Exception;
     }
 
-    private static <T> Map<Path, Future<T>> submit(Stream<Path> files, Run<T> run) {
+    private <T> Map<Path, Future<T>> submit(Stream<Path> files, Run<T> run) throws IOException {
+        var course = Sources.of(ROOT).course();
         var results = new LinkedHashMap<Path, Future<T>>();
-        files.filter(file -> ONLY.matcher(Sources.slashes(file)).find())
+        files.filter(file -> runs(file, course) && ONLY.matcher(Sources.slashes(file)).find())
             .forEach(file -> results.put(file, executorFor(file).submit(() -> run.of(file))));
         return results;
     }
 
     /** The small broker's pages take turns, because its elections have short timeouts. */
-    private static ExecutorService executorFor(Path file) {
+    private ExecutorService executorFor(Path file) {
         return OwnBrokerPage.isOne(file) ? forSmallBroker : forOthers;
     }
 

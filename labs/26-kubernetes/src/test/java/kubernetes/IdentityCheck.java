@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Step(1)
@@ -57,6 +58,7 @@ class IdentityCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("records are still there after all pods were replaced")
     @Must("disk")
     void disk() throws Exception {

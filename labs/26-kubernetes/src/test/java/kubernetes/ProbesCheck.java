@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Step(3)
@@ -34,6 +35,7 @@ class ProbesCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("a broker that checks its log, or waits for the others, is not killed")
     @Must("patient")
     void patient() {

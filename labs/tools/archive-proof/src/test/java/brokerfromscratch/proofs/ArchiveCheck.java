@@ -27,9 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code -Darchive=FILE}, it tests that archive instead of making one. */
 @DisplayName("The archive, unpacked in another home,")
-@Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it uses the script for a POSIX shell")
+@Tag("release")
 class ArchiveCheck {
     private static final String ADDRESS = "Open in a browser: ";
 

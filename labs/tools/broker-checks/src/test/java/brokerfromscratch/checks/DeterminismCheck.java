@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * {@code java -cp … brokerfromscratch.checks.OneSeed 4711 text}, twice, and {@code diff}.
  */
 @DisplayName("A seed decides everything")
+@Tag("long")
 class DeterminismCheck {
     private static final List<String> NO_OPTIONS = List.of();
     private static final List<String> OTHER_IDENTITY_HASHES = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=0");
@@ -34,7 +35,6 @@ class DeterminismCheck {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("or this check would notice")
     void noticesWhatIdentityHashesDecide() throws Exception {
         var one = start(NO_OPTIONS, "4711", "careless");

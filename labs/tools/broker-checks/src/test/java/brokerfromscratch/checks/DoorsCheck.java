@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>What no such rule can see: a {@code synchronized} block, and the order of a map that somebody else made.
  */
 @DisplayName("Behind the doors")
+@Tag("long")
 class DoorsCheck {
     private static final Set<String> HARMLESS_CONCURRENCY = Set.of(
             "java.util.concurrent.TimeUnit", "java.util.concurrent.Callable");          // a unit, and an interface of one method

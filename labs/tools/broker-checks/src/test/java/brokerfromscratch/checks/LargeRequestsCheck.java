@@ -30,10 +30,12 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A broker with 64 MB of heap")
+@Tag("long")
 class LargeRequestsCheck {
     private static final int TIMEOUT_MS = 60_000;
 

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Only the long command runs it, because it downloads MirrorMaker and Kafka's tools. It is one story, because the start takes
+ * It runs only for a release, because it downloads MirrorMaker and Kafka's tools. It is one story, because the start takes
  * most of the time.
  */
-@Tag("long")
+@Tag("release")
 class MirrorMakerCheck {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

@@ -46,8 +46,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the largest ordinary uses in the table of limits in FAULTS.md with stock clients. All but one share a broker. */
-@Tag("long")
 @DisplayName("A broker with 256 MB of heap neither refuses nor warns of")
+@Tag("release")
 class OrdinaryUseCheck {
     private static final int PARTITIONS = 1_000;
     private static final Duration PATIENCE = Duration.ofMinutes(2);

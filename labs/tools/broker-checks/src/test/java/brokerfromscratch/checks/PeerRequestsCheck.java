@@ -9,10 +9,12 @@ import minibroker.wire.RequestTable;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Such a request works until kafka-clients gets a newer version of it, so no test of a running cluster would find it. */
 @DisplayName("A request to another broker")
+@Tag("long")
 class PeerRequestsCheck {
     @Test
     @DisplayName("never gets its version from kafka-clients")

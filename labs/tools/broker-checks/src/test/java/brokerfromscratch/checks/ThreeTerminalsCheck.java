@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the page "Word count in three terminals". Only the long command runs it, because it downloads Kafka's tools. */
-@Tag("long")
+/** Follows the page "Word count in three terminals". It runs only for a release, because it downloads Kafka's tools. */
 @MiniBrokerOnly("Kafka's tools are made for Kafka; here they judge our broker")
 @ClusterTest(on = PROCESS, settings = {"group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=5"})
+@Tag("release")
 class ThreeTerminalsCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -15,53 +15,55 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The labs")
-@Timeout(2_400)
+@Timeout(3_600)
+@Tag("long")
 class LabsHoldTogetherCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
 
     @Test
-    @Tag("long")
     @DisplayName("of the small broker have texts that fit their checks")
     void ownBrokerTexts() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "texts");
     }
 
     @Test
-    @DisplayName("begin with lab 02, which holds from its starter to its moment")
-    void firstLab() throws IOException, InterruptedException {
-        lab("author", "verify", "02");
+    @DisplayName("of the large broker have texts that fit their checks")
+    void texts() throws IOException, InterruptedException {
+        lab("author", "verify", "--texts");
     }
 
     @Test
-    @Tag("long")
-    @DisplayName("fit their finished layers: texts, starters, checks, moments, mistakes and alternatives")
+    @DisplayName("of the recommended course, and lab 02, fit their finished layers: starters, checks, moments and answers")
+    void firstLabs() throws IOException, InterruptedException {
+        lab("author", "verify", "12", "23", "26", "02");
+    }
+
+    @Test
+    @Tag("release")
+    @DisplayName("after lab 02 all fit theirs, and their right answers work together in one broker")
     void otherLabs() throws IOException, InterruptedException {
         lab("author", "verify", "--rest");
     }
 
     @Test
-    @Tag("long")
     @DisplayName("of the small broker catch a mistake in each lab")
     void ownBrokerMistakes() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "mistake");              // the book runs our broker as it is before each lab
     }
 
     @Test
-    @Tag("long")
     @DisplayName("of the small broker have a program after each step that passes its checks, and pieces that compile")
     void ownBrokerSteps() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "pieces,after");
     }
 
     @Test
-    @Tag("long")
     @DisplayName("of the small broker have quick tests that accept two answers per task, but no stub or wrong answer")
     void ownBrokerTasks() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "tasks");
     }
 
     @Test
-    @Tag("long")
     @DisplayName("of the small broker can judge a command, such as the jar of our own broker")
     void ownBroker() throws IOException, InterruptedException {
         lab("author", "stages", "32", "--only", "moment", "--command",
@@ -70,7 +72,6 @@ class LabsHoldTogetherCheck {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("have the starters that the marks in the finished layers make")
     void starters() throws IOException, InterruptedException {
         if (Files.exists(ROOT.resolve(".git"))) {                  // it is git's HEAD that is compared; a learner edits the rest
@@ -79,7 +80,6 @@ class LabsHoldTogetherCheck {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("can be published with a recording of the book that the published sources have played")
     void published(@TempDir Path folder) throws IOException, InterruptedException {
         var sources = "20-idempotence/src/main/java/minibroker/idempotence";

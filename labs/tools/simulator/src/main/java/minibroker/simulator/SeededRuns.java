@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
  * <pre>
  *   mvn test …                     seeds 1, 2, 3 …, as many as the test asks for
  *   mvn test … -Dseeds=10000       this many seeds
+ *   mvn verify -Plong              a tenth of them, because that build sets seeds.few
  *   … -Dseed.first=50001           starts with this seed, to try runs that are new
  *   mvn test … -Dseed=4711         only this seed, and prints what happened
  * </pre>
@@ -104,7 +105,7 @@ public final class SeededRuns {
             return;
         }
         var first = Long.getLong("seed.first", 1);
-        var seeds = Integer.getInteger("seeds", defaultSeeds);
+        var seeds = Integer.getInteger("seeds", Boolean.getBoolean("seeds.few") ? Math.ceilDiv(defaultSeeds, 10) : defaultSeeds);
         for (long seed = first; seed < first + seeds; seed++) {
             perform(new Run(seed, false), scenario);
         }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * would stop a real broker fails the simulation. A seed that fails prints how to repeat it.
  */
 @DisplayName("After each well-formed but odd request, a plain one is answered")
+@Tag("long")
 class OddRequestsCheck {
     private static final SeededRuns RUNS = SeededRuns.of("labs/tools/broker-checks", OddRequestsCheck.class);
     private static final int FEW_SEEDS = 2;
@@ -36,8 +37,8 @@ class OddRequestsCheck {
     }
 
     @Test
-    @Tag("long")
     @DisabledIfSystemProperty(named = "seeds", matches = ".+", disabledReason = "the tests above run these seeds")
+    @Tag("release")
     @DisplayName("with more seeds")
     void moreSeeds() {
         RUNS.check(SEEDS, OddRequestsCheck::askSingleBroker);

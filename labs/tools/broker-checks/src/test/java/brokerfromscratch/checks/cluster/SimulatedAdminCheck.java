@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Sends random admin requests, one after another, each to a random broker. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster in virtual time answers admin requests as a single copy of the metadata would")
+@Tag("long")
 class SimulatedAdminCheck {
     private static final SeededRuns RUNS = SeededRuns.of("labs/tools/broker-checks", SimulatedAdminCheck.class);
     private static final int FEW_SEEDS = 2;
@@ -43,8 +44,8 @@ class SimulatedAdminCheck {
     }
 
     @Test
-    @Tag("long")
     @DisabledIfSystemProperty(named = "seeds", matches = ".+", disabledReason = "the test above runs these seeds")
+    @Tag("release")
     @DisplayName("with faults, and more seeds")
     void moreSeeds() {
         RUNS.check(SEEDS, run -> new Session(run, true).withFaults());

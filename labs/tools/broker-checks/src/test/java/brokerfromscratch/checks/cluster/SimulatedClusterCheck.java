@@ -23,7 +23,7 @@ class SimulatedClusterCheck {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
     @DisabledIfSystemProperty(named = "seeds", matches = ".+", disabledReason = "the test above runs these seeds")
     @DisplayName("does the same with more seeds")
     void moreSeeds() {

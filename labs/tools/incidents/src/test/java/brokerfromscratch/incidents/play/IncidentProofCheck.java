@@ -9,8 +9,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One incident with real brokers, for the long command. {@code lab incident prove} tries all of them. */
-@Tag("long")
+/** One incident with real brokers, for a release. {@code lab incident prove} tries all of them. */
+@Tag("release")
 class IncidentProofCheck {
     @Test
     @DisplayName("an incident is red at first, and green after a repair that destroys data, which the verdict names")

@@ -43,7 +43,7 @@ public final class VerifyCommand implements AuthorTool {
         + "and run one mistake of each step.")
     private boolean build;
 
-    @Option(names = "--rest", description = "Leave out lab 02, which `mvn verify` proves.")
+    @Option(names = "--rest", description = "Leave out lab 02.")
     private boolean rest;
 
     private final AtomicInteger wrong = new AtomicInteger();
