@@ -32,5 +32,14 @@
       <artifactId>solution-11-compaction</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- named here, so that the kit of the checks doesn't change the order of the main class path and cause a new compilation -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-05-metadata</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-00-event-loop</artifactId>
+    </dependency>
   </dependencies>
 </project>

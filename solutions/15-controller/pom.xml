@@ -26,5 +26,14 @@
       <artifactId>simulator</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- named here, so that the kit of the checks doesn't change the order of the main class path and cause a new compilation -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-05-metadata</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-00-event-loop</artifactId>
+    </dependency>
   </dependencies>
 </project>
