@@ -15,11 +15,7 @@ if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java"
 set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Dlab.root=%root%"
 
 "%java%" %flags% -cp "%command%\target\lab-command.jar" brokerfromscratch.lab.UpToDate >nul 2>nul
-set state=%errorlevel%
-set cache="-Dlab.uncached=true"
-if %state%==0 set cache="-XX:AOTCache=%command%\target\lab-command.aot"
-if %state%==0 goto start
-if %state%==10 goto start
+if %errorlevel%==0 goto start
 "%java%" %flags% -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version >nul 2>nul
 if not %errorlevel%==0 goto no_compiler
 if not "%root:;=%"=="%root%" goto semicolon
@@ -34,7 +30,7 @@ if %status%==100 exit /b 0
 if not %status%==0 exit /b 1
 
 :start
-"%java%" %flags% %cache% -Xlog:aot=off,cds=off -jar "%command%\target\lab-command.jar" %*
+"%java%" %flags% "-Dlab.makes.caches=true" -jar "%command%\target\lab-command.jar" %*
 exit /b %errorlevel%
 
 :semicolon

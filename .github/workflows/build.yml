@@ -23,11 +23,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        goals: [verify, verify -Plong, verify -Prelease-tests]
-        exclude:
-          - goals: ${{ github.ref_type != 'tag' && 'verify -Prelease-tests' || '' }}
+        goals:
+          - verify
+          - verify ${{ github.ref_type == 'tag' && '-Prelease-tests' || '-Plong' }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
@@ -67,7 +67,8 @@ jobs:
           jdk: ${{ matrix.jdk }}
       # On Windows, the default shell is PowerShell 7.
       - run: ./lab demo
-      - run: mvn -B -ntp verify
+      # With the quick tests of the tools, which on Linux are part of the long command.
+      - run: mvn -B -ntp verify "-Dskip.lab=false" "-Dskip.brokers.tools=false" "-Dskip.book=false"
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -41,10 +41,9 @@ public final class ChildProcess {
         return Processes.run(lab(repository, List.of(), List.of(arguments)));
     }
 
-    /** Returns the command line of {@code lab} in a built repository. Like the scripts, it uses the cache if there is one. */
+    /** Returns the command line of {@code lab} in a built repository. */
     public static List<String> lab(Repository repository, List<String> options, List<String> arguments) {
         var words = Processes.java("-Dlab.root=" + repository.root());
-        words.addAll(repository.commandCache().options());
         words.addAll(options);
         words.addAll(List.of("-jar", repository.commandJar().toString()));
         words.addAll(arguments);

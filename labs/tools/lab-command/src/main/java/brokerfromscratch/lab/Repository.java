@@ -1,6 +1,5 @@
 package brokerfromscratch.lab;
 
-import brokerfromscratch.brokers.machine.AotCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,11 +48,6 @@ public record Repository(Path root) {
 
     public Path commandJar() {
         return root.resolve("labs/tools/lab-command/target/lab-command.jar");
-    }
-
-    /** The scripts {@code lab} and {@code lab.cmd} know this file, too. */
-    public AotCache commandCache() {
-        return new AotCache(commandJar().resolveSibling("lab-command.aot"), List.of(commandJar()));
     }
 
     /** The learner's progress and saved files. `mvn clean` does not delete it. */

@@ -19,6 +19,10 @@ public final class RunnerCache {
             Stream.concat(classPath.thirdParty().stream(), Stream.of(commandJar)).toList());
     }
 
+    public static boolean isCurrent(Repository repository) {
+        return of(LabClassPath.of(repository), repository.plainCommandJar()).isCurrent();
+    }
+
     /** Makes the cache unless it's current. The training run does this job. */
     public static void make(Repository repository, CheckJob job) throws IOException {
         var classPath = LabClassPath.of(repository);
