@@ -14,10 +14,11 @@ import java.util.regex.Pattern;
  * A complete file as the site shows it: with colours, and without the marks for lessons and includes. In a Java file, the imports
  * are folded, and the methods of the outer class have anchors such as {@code Journal-append}.
  *
- * @param name   with its extension
- * @param header the package and the imports
+ * @param name    with its extension
+ * @param header  the package and the imports
+ * @param methods the index of each method's first line, by the method's name
  */
-record CodeFile(String name, List<String> header, List<String> code) {
+record CodeFile(String name, List<String> header, List<String> code, Map<String, Integer> methods) {
     private static final Pattern TAG = Pattern.compile("\\s*(//|#|<!--) (tag|end)::[\\w-]+\\[]( -->)?\\s*");
     /** Rouge's names for the languages, by extension. Other files have no colours. */
     private static final Map<String, String> LANGUAGES = Map.ofEntries(Map.entry("java", "java"), Map.entry("jsh", "java"),
@@ -30,7 +31,8 @@ record CodeFile(String name, List<String> header, List<String> code) {
         var lines = Files.readAllLines(file).stream()
             .filter(TAG.asMatchPredicate().or(WithoutLessonMarks.MARK.asMatchPredicate()).negate()).toList();
         var header = lines.stream().takeWhile(line -> name.endsWith(".java") && line.matches("(package|import) .*|")).toList();
-        return new CodeFile(name, header, lines.subList(header.size(), lines.size()));
+        var code = lines.subList(header.size(), lines.size());
+        return new CodeFile(name, header, code, linesOfMethods(name, code));
     }
 
     String language() {
@@ -39,17 +41,17 @@ record CodeFile(String name, List<String> header, List<String> code) {
 
     /** Returns the anchor of the first method with this name, if there is one. */
     Optional<String> anchorOf(String method) {
-        return Optional.of(method).filter(linesOfMethods()::containsKey).map(this::id);
+        return Optional.of(method).filter(methods::containsKey).map(this::id);
     }
 
     List<String> anchors() {
-        return linesOfMethods().keySet().stream().map(this::id).toList();
+        return methods.keySet().stream().map(this::id).toList();
     }
 
     String html(CodeLines colours) {
         var lines = new ArrayList<>(language().isEmpty() ? CodeLines.plain(code) : colours.coloured(code));
         var links = new ArrayList<String>();
-        linesOfMethods().forEach((method, index) -> {
+        methods.forEach((method, index) -> {
             lines.set(index, "<a id=\"" + id(method) + "\"></a>" + lines.get(index));
             links.add("<a href=\"#" + id(method) + "\">" + method + "</a>");
         });
@@ -61,7 +63,7 @@ record CodeFile(String name, List<String> header, List<String> code) {
         return name.replace(".java", "-") + method;
     }
 
-    private Map<String, Integer> linesOfMethods() {
+    private static Map<String, Integer> linesOfMethods(String name, List<String> code) {
         var lines = new LinkedHashMap<String, Integer>();
         if (name.endsWith(".java")) {
             Declaration.allIn(code).stream().filter(member -> member.kind() == Declaration.Kind.METHOD)

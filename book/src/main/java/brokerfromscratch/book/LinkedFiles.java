@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,9 +36,21 @@ final class LinkedFiles {
     private final Map<String, Path> copies = new LinkedHashMap<>();
     private final Map<Path, CodeFile> shown = new LinkedHashMap<>();
     private final Set<Path> folders = new LinkedHashSet<>();
+    /** Parsing a file is slow, so it happens once, whichever thread needs it first. An empty value means that it's not text. */
+    private final Map<Path, Optional<CodeFile>> parsed;
 
     LinkedFiles(Path root) {
+        this(root, new ConcurrentHashMap<>());
+    }
+
+    private LinkedFiles(Path root, Map<Path, Optional<CodeFile>> parsed) {
         this.root = root;
+        this.parsed = parsed;
+    }
+
+    /** Returns an empty collection for another thread. The two share only the files that they have parsed. */
+    LinkedFiles forAnotherThread() {
+        return new LinkedFiles(root, parsed);
     }
 
     static boolean isOfTheLearner(Path file) {
@@ -60,9 +73,14 @@ final class LinkedFiles {
 
     /** Gives a file a page, unless it is not text. */
     private Optional<CodeFile> show(Path file) {
+        var code = parsed.computeIfAbsent(file, this::parse);
+        code.ifPresent(text -> shown.put(file, text));
+        return code;
+    }
+
+    private Optional<CodeFile> parse(Path file) {
         try {
-            shown.put(file, CodeFile.read(root.resolve(file)));
-            return Optional.of(shown.get(file));
+            return Optional.of(CodeFile.read(root.resolve(file)));
         } catch (CharacterCodingException e) {
             return Optional.empty();
         } catch (IOException e) {

@@ -19,6 +19,7 @@ final class Site {
 
     private final Path root;
     private final Path target;
+    private final LinkedFiles files;
     private final Problems problems = new Problems();
     private final Problems problemsInCode = new Problems();         // a second thread begins these
     /** The second thread waits for this, because it would slow down the page that a reader is waiting for. */
@@ -27,6 +28,7 @@ final class Site {
     private Site(Path root, Path target) {
         this.root = root;
         this.target = target;
+        this.files = new LinkedFiles(root);
     }
 
     public static void main(String[] arguments) throws IOException {
@@ -84,15 +86,14 @@ final class Site {
      */
     private PageRenderer colourSolutions(Path pictures) {
         var press = PageRenderer.forListings(root, pictures, problemsInCode);
-        var files = new LinkedFiles(root);
-        files.folder(Path.of("solutions"));
-        files.filePages(press::listing);
+        var solutions = files.forAnotherThread();
+        solutions.folder(Path.of("solutions"));
+        solutions.filePages(press::listing);
         problemsInCode.take();                      // such a listing isn't cached, so its page reports the problem again
         return press;
     }
 
     private void make(Sources sources, Manuals manuals, List<Page> printed, PageRenderer codePress) throws IOException {
-        var files = new LinkedFiles(root);
         var links = new Links(sources, printed, files, problems);
         var pages = printed.stream().map(links::resolved).toList();
         var book = pages.subList(0, sources.pages().size());
