@@ -5,6 +5,7 @@ import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.Build;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Jdk;
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.RunnerCache;
@@ -31,17 +32,20 @@ final class Caches {
             return;
         }
         var repository = Repository.ofThisCommand();
-        if (!Files.isDirectory(repository.root().resolve("solutions/" + TRAINING_LAB + "/src")) || areCurrent(repository)) {
-            return;
-        }
         var command = Processes.java("-Dlab.root=" + repository.root(), "-cp", repository.commandJar().toString(),
             Caches.class.getName());
         try {
-            new ProcessBuilder(command).directory(repository.root().toFile()).redirectErrorStream(true)
-                .redirectOutput(Redirect.DISCARD).start();
-        } catch (IOException _) {
-            // commands only start more slowly
+            if (canTrain(repository) && !areCurrent(repository)) {
+                new ProcessBuilder(command).directory(repository.root().toFile()).redirectErrorStream(true)
+                    .redirectOutput(Redirect.DISCARD).start();
+            }
+        } catch (IOException | LabException _) {
+            // commands only start more slowly; a jar may have been deleted while this one ran
         }
+    }
+
+    private static boolean canTrain(Repository repository) {
+        return Files.isDirectory(repository.root().resolve("solutions/" + TRAINING_LAB + "/src"));
     }
 
     private static boolean areCurrent(Repository repository) {
