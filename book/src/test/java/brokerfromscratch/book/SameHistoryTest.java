@@ -76,6 +76,7 @@ class SameHistoryTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("release")
     @DisplayName("for random moves")
     void randomMoves(long seed) {
         assertSameAnswer(ClusterChallenges.randomRequest("free", seed, RANDOM_MOVES));
@@ -83,6 +84,7 @@ class SameHistoryTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("release")
     @DisplayName("for random moves of a consumer group, in each protocol")
     void randomGroup(long seed) {
         var request = GroupChallenges.randomRequest(Challenges.named("free-group").orElseThrow(), seed, RANDOM_MOVES);

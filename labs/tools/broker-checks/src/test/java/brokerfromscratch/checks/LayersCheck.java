@@ -10,10 +10,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The folder listing is the architecture: what stands above is not known below, and Kafka's requests stay at the edge. */
 @DisplayName("A layer")
+@Tag("long")
 class LayersCheck {
     private static final String KAFKA = "org.apache.kafka.";
 

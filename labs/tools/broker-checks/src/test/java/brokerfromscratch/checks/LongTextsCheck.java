@@ -55,11 +55,13 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A request with a long text")
+@Tag("long")
 class LongTextsCheck {
     /** Stands for bytes that aren't UTF-8, which kafka-clients can't send. Each grows to three bytes, one too many in all. */
     private static final String BAD = "~".repeat(10_922) + "ab";

@@ -71,6 +71,16 @@ class RecommendedCourseCheck {
     }
 
     @Test
+    @DisplayName("our answer to the first task gets a green check")
+    void oneTask() throws IOException {
+        start();
+        save(RIGHT);
+
+        assertThat(lab(0, "check")).contains("Step 2 is green", "Get your next task");
+    }
+
+    @Test
+    @Tag("long")
     @DisplayName("the first task goes from start through a wrong and a right answer under a piped watch to a green check")
     void firstTask() throws IOException {
         start();

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Three brokers under load while machines, disks, clocks and lines fail at random. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster of three brokers in virtual time")
+@Tag("long")
 class SimulatedClusterCheck {
     private static final int FEW_SEEDS = 4;
     private static final int SEEDS = 20;
@@ -38,7 +39,6 @@ class SimulatedClusterCheck {
     }
 
     @Test
-    @Tag("long")
     @DisplayName("does the same while its replicas are moved, and completes each move")
     void whileReplicasMove() {
         SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS_WITH_MOVES, run -> {

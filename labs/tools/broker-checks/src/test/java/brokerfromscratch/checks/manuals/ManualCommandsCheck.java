@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The commands that no build runs")
+@Tag("long")
 class ManualCommandsCheck {
     private static final String LONG_TESTS = "labs/tools/LONG-TESTS.md";
     private static final String KAFKA_TESTS = "labs/tools/kafka-tests/";

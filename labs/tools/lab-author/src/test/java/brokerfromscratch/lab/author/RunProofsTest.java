@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
 @DisplayName("The proofs that run checks")
+@Tag("release")
 class RunProofsTest {
     @TempDir
     private Path folder;

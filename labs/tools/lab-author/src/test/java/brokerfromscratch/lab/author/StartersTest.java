@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
 @DisplayName("The starters of a lab")
+@Tag("release")
 class StartersTest {
     private static final String STARTER = "labs/02-segments/src/main/java/" + SmallRepository.TALLY;
     private static final String OLD = "labs/02-segments/src/main/java/minibroker/segment/Old.java";

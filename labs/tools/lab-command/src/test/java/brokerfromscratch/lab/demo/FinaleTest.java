@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The finale")
-@Tag("long")
 @Timeout(600)
+@Tag("release")
 class FinaleTest {
     private static final Repository OURS = new Repository(Path.of("../../..").toAbsolutePath().normalize());
     private static final List<String> LABS = List.of("02", "06", "07", "10", "12", "13", "17", "20", "23", "40", "41");

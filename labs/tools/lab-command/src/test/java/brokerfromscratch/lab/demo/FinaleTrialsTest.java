@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The finale's simulation")
-@Tag("long")
 @Timeout(600)
+@Tag("release")
 class FinaleTrialsTest {
     private static final Repository OURS = new Repository(Path.of("../../..").toAbsolutePath().normalize());
 

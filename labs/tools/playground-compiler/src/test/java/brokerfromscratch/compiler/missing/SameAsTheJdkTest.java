@@ -12,7 +12,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Has the tag because only the long command builds this module. */
 @Tag("long")
 @DisplayName("What we add to TeaVM gives the same results as the JDK")
 class SameAsTheJdkTest {

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code -Dseeds=N} plays more games, and {@code -Dseed=N} repeats one. */
-@Tag("long")
 @DisplayName("In a random game of a consumer group")
+@Tag("release")
 class RandomGroupGamesTest {
     private static final int SECONDS_AFTER_THE_END = 60;
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Most of a game is waiting for a real timeout, so a few games run at the same time, each on its own broker. */
-@Tag("long")
 @DisplayName("Real KafkaConsumers have the same outcome as the model")
+@Tag("release")
 class RealConsumersTest {
     private static final int AT_A_TIME = 6;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Dgames=N} plays more games, and {@code -Dseed=N} only one. A failure prints the address of its game. */
 @DisplayName("With random moves")
-@Tag("long")
+@Tag("release")
 class RandomMovesTest {
     private static final String UNBREAKABLE = "unbreakable";
     private static final String REPAIR_ALL = ",start-1,start-2,start-3,resume-1,resume-2,resume-3,"

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Dgames=N} plays more games, and {@code -Dseed=N} only one. A failure prints the address of its game. */
 @DisplayName("In a random game")
-@Tag("long")
+@Tag("release")
 class ReasonsTest {
     private static final Pattern LETTER = Pattern.compile("`([a-z])`");
     private static final Pattern REASON = Pattern.compile("because|although");
