@@ -10,7 +10,7 @@
   </parent>
   <artifactId>playground-compiler</artifactId>
   <name>labs/tools/playground-compiler</name>
-  <description>Compiles the playground and its brokers to JavaScript. Only -Pplayground and -Plong build it</description>
+  <description>Compiles the playground and its brokers to JavaScript. Only -Pplayground and the book's tests need it</description>
 
   <properties>
     <!-- all its tests run from the second tier on, with or without the tag `long` -->

@@ -16,6 +16,6 @@
  * pictures share. The player and the scenes {@code Logs} and {@code Ballots} are in {@code labs/tools/stories}, because failed
  * checks and JShell use them, too. The others, such as {@code Cards}, {@code Timeline} and {@code FileBytes}, are in this
  * module's package {@code scenes}. Show who acts, not only the result: {@code Logs.with} adds cards for a producer or a
- * controller. After a change to the JavaScript, run {@code mvn verify -Plong}, which lints it and checks its JSDoc types.
+ * controller. After a change to the JavaScript, run {@code mvn verify -Pbook}, which lints it and checks its JSDoc types.
  */
 package brokerfromscratch.book.scripts;
