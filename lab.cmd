@@ -47,6 +47,10 @@ if not %errorlevel%==0 goto no_start
 echo lab: "%java%" can't compile for Java 25. Its version, and its reason: 1>&2
 "%java%" -version 1>&2
 "%java%" %flags% -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version 1>&2
+rem These words come only from a Java that is too old, or that has no compiler.
+set proofs=/c:"release version 25" /c:"jdk.compiler not found" /c:"Unrecognized option: -m"
+"%java%" -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version 2>&1 | findstr %proofs% >nul
+if errorlevel 1 exit /b 1
 goto ask_for_jdk
 
 :no_start

@@ -88,10 +88,11 @@ class LabScriptTest {
         write(folder.resolve("bin/java"), """
             echo '[0.001s][warning][pagesize] no large pages'
             for word; do case $word in -Dlab.become=*) echo "echo 'the broker'" > "${word#*=}"; esac; done""");
-        var state = Files.createDirectories(project().resolve("target/lab"));
+        var temporary = Files.createDirectories(folder.resolve("temporary files"));
 
-        assertThat(said(project().resolve("lab") + " run")).isEqualTo("[0.001s][warning][pagesize] no large pages\nthe broker\n");
-        assertThat(state).isEmptyDirectory();
+        assertThat(said("TMPDIR='" + temporary + "' " + project().resolve("lab") + " run"))
+            .isEqualTo("[0.001s][warning][pagesize] no large pages\nthe broker\n");
+        assertThat(temporary).isEmptyDirectory();
     }
 
     @Test

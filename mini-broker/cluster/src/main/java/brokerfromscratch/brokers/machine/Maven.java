@@ -173,9 +173,13 @@ public record Maven(Path root, String job) {
             return "To choose another folder for Maven's downloads, name it as <localRepository> in ~/.m2/settings.xml.";
         } else if (damaged.find()) {
             return "Delete this damaged file, and repeat the command: " + damaged.group(1);
+        } else if (errors.contains("'modelVersion' is missing") && errors.contains("artifact descriptor")) {
+            return """
+                An earlier download is damaged. Delete the artifact that Maven names from its local repository
+                (usually ~/.m2/repository), and repeat the command.""";
         } else if (errors.contains("no checksums available")) {
             return "Your mirror sends no checksums. If you trust it, remove --strict-checksums from .mvn/maven.config.";
-        } else if (errors.contains("Could not transfer")) {
+        } else if (hasAny(errors, "Could not transfer", "Could not find artifact")) {
             return "A download failed. For the reasons that Maven gives, see \"Behind a proxy\" in labs/README.md.";
         }
         return "";

@@ -16,6 +16,8 @@ class MavenTest {
         Could not transfer x: No space left on device   | The disk is full
         Could not transfer x: Unknown host              | Behind a proxy
         Could not transfer x: Checksum validation       | Behind a proxy
+        Could not find artifact x in company            | Behind a proxy
+        artifact descriptor: 'modelVersion' is missing  | Delete the artifact
         Checksum validation: no checksums available     | remove --strict-checksums
         Non-parseable POM /my m2/x-1.pom: Expected root | repeat the command: /my m2/x-1.pom
         error reading /m2/x-1.jar; zip END not found    | repeat the command: /m2/x-1.jar

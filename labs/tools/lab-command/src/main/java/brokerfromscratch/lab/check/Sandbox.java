@@ -57,6 +57,9 @@ public final class Sandbox {
     private static final Pattern FORBIDDEN = Pattern.compile("namespace|uid map|RTM_NEW");
     private static final String ALLOW_NAMESPACES =
         "Allow user namespaces for bwrap; on Ubuntu, an administrator does that with an AppArmor profile.";
+    private static final Pattern LACKS_FILE = Pattern.compile("(?i)no ?such ?file|could not open|java\\.security|FileNotFound");
+    private static final String CHOOSE_ANOTHER_JDK =
+        "It needs files outside its folder. Set JAVA_HOME to a JDK that doesn't, such as Eclipse Temurin.";
     private static final String READ = "--ro-bind-try";
     private static final String WRITE = "--bind";
     private static final List<String> ISOLATION = List.of("--unshare-all", "--cap-drop", "ALL", "--new-session",
@@ -104,8 +107,8 @@ public final class Sandbox {
         // A JVM reads its security settings only when it needs them, as it does to make a temporary file.
         var failure = withJava.whyFails(Processes.java("-XshowSettings:security:providers", "-version"));
         if (failure.isPresent()) {
-            throw new LabException(("this JDK doesn't start in it (%s). The sandbox needs a JDK that has all its files in its own "
-                + "folder, such as Eclipse Temurin.").formatted(failure.get()));
+            throw new LabException("this JDK doesn't start in it (%s).%s".formatted(failure.get(),
+                LACKS_FILE.matcher(failure.get()).find() ? " " + CHOOSE_ANOTHER_JDK : ""));
         }
         return withJava;
     }
