@@ -821,7 +821,33 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- a compiler after the latest LTS release may deprecate more; this profile must follow the one that it overrides -->
+    <!-- on a build server, `lab` compiles most of the code first, and the tests' build doesn't compile it again -->
+    <profile>
+      <id>build-server</id>
+      <activation>
+        <property>
+          <name>env.CI</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <!-- VS Code and Eclipse would hide the tests that plain `mvn verify` skips -->
+    <profile>
+      <id>ide</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <properties>
+        <skip.brokers.tools>false</skip.brokers.tools>
+        <skip.lab>false</skip.lab>
+        <skip.book>false</skip.book>
+      </properties>
+    </profile>
+    <!-- a compiler after the latest LTS release may deprecate more; this profile must follow those that it overrides -->
     <profile>
       <id>after-lts-jdk</id>
       <activation>

@@ -69,6 +69,10 @@ jobs:
       - run: ./lab demo
       # With the quick tests of the tools, which on Linux are part of the long command.
       - run: mvn -B -ntp verify "-Dskip.lab=false" "-Dskip.brokers.tools=false" "-Dskip.book=false"
+      # These depend on the system: watching files, pausing a process, and a lab from its starter to its moment.
+      - run: mvn -B -ntp -pl labs/tools/lab-proofs -am verify "-Dtest=RecommendedCourseCheck"
+      - run: mvn -B -ntp -pl labs/tools/broker-checks -am verify "-Dtest=brokerfromscratch/checks/PauseCheck"
+      - run: ./lab author verify 02
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

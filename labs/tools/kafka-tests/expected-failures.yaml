@@ -1,7 +1,7 @@
 # The tests of Kafka that fail on our broker. An entry is one cause:
 #   kind        DIFFERENCE counts as a failure. The others are not applicable: INTERNALS reaches into Kafka's own objects,
 #               MISSING needs a feature or setting that we lack, and WORDING differs only in the text of a message
-#   line        a quotation from mini-broker/DIFFERENCES.md; the command and `mvn verify` fail if that page lacks it
+#   line        a quotation from mini-broker/DIFFERENCES.md; the command and `mvn verify -Pbrokers` fail if that page lacks it
 #   why         what the tests expect, unless the line makes it obvious
 #   errors      each test's stack trace must contain one of these texts; where a message says too little, the failing line
 #   onKafkaToo  true if they also fail on Apache Kafka

@@ -30,7 +30,7 @@
             <configuration>
               <name>checkstyle.skip</name>
               <value>started here: ${project.executionRoot}, -pl ${session.request.selectedProjects}, without ${excludedGroups}</value>
-              <regex>started here: false, -pl \[], without long,.*</regex>
+              <regex>started here: false, -pl \[], without ?(long,.*)?$</regex>
               <replacement>true</replacement>
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>
