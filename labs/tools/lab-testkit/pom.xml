@@ -16,6 +16,8 @@
     <!-- all its tests run from the second tier on, with or without the tag `long` -->
     <maven.test.skip>${skip.lab}</maven.test.skip>
     <groups/>
+    <!-- These tests mostly wait, and all remaining modules wait for them. -->
+    <forkCount>3</forkCount>
     <!-- for the jar with the sources -->
     <fixtures.folder>${project.basedir}/../..</fixtures.folder>
   </properties>

@@ -114,7 +114,8 @@ public final class StagesCommand implements AuthorTool {
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
             + Repository.ofThisCommand().clusterJar();
         return "\"%s\" -Xmx512m %s -cp \"%s\" %s"
-            .formatted(Processes.jdk("java"), String.join(" ", Processes.JAVA_OPTIONS), classPath, KafkaAsProgram.class.getName());
+            .formatted(Processes.jdk("java"), String.join(" ", Processes.JAVA_OPTIONS), classPath,
+                KafkaAsProgram.class.getName());
     }
 
     private void tell(Proof proof) {
