@@ -47,11 +47,11 @@ if not %errorlevel%==0 goto no_start
 echo lab: "%java%" can't compile for Java 25. Its version, and its reason: 1>&2
 "%java%" -version 1>&2
 "%java%" %flags% -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version 1>&2
-rem These words come only from a Java that is too old, or that has no compiler.
-set proofs=/c:"release version 25" /c:"jdk.compiler not found" /c:"Unrecognized option: -m"
-"%java%" -m jdk.compiler/com.sun.tools.javac.Main --release 25 -version 2>&1 | findstr %proofs% >nul
-if errorlevel 1 exit /b 1
-goto ask_for_jdk
+rem The compiler exits with 2 if it doesn't know that release. The next command fails in a JRE, and in Java 8.
+if %errorlevel%==2 goto ask_for_jdk
+"%java%" --describe-module jdk.compiler >nul 2>nul
+if errorlevel 1 goto ask_for_jdk
+exit /b 1
 
 :no_start
 echo lab: "%java%" doesn't start: 1>&2
