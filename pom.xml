@@ -1105,7 +1105,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- -Dbook.only=PATTERN skips all tests but the book's; its profile of the same name chooses among those -->
+    <!-- -Dbook.only=PATTERN skips all tests but the book's; its profile of the same name turns those on -->
     <profile>
       <id>some-pages</id>
       <activation>
@@ -1116,7 +1116,6 @@
       <properties>
         <skip.brokers>true</skip.brokers>
         <skip.lab.proofs>true</skip.lab.proofs>
-        <skip.book>false</skip.book>
       </properties>
     </profile>
     <!-- `lab` builds with -Dlab.jars: no tests, no library that only our own tests need, and sources for the learner's IDE -->

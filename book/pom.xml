@@ -474,6 +474,7 @@
         </property>
       </activation>
       <properties>
+        <maven.test.skip>false</maven.test.skip>
         <it.test>Printed*Test</it.test>
         <excludedGroups/>
       </properties>
