@@ -153,8 +153,8 @@ public record Maven(Path root, String job) {
     }
 
     /**
-     * Returns the first errors in Maven's output, and advice if they prove the cause. If there are none, Maven's script or its
-     * JVM has failed, and their lines are shown instead.
+     * Returns the first errors in Maven's output, and advice if they prove the cause. If Maven has logged no error, its script
+     * or its JVM has failed, so this returns what they have printed.
      */
     static String explanationOf(String output) {
         var errors = output.lines().filter(ERROR.asMatchPredicate()).filter(MANUAL.asPredicate().negate())
@@ -164,7 +164,7 @@ public record Maven(Path root, String job) {
         return String.join(System.lineSeparator(), Stream.concat(reasons.limit(SHOWN_LINES), advice.lines()).toList());
     }
 
-    /** Reads only errors, because a warning can be about a download that Maven has done without. */
+    /** Reads only errors, because Maven also warns about failed downloads that the build doesn't need. */
     private static String adviceFor(String errors) {
         var damaged = DAMAGED.matcher(errors);
         if (hasAny(errors, "No space left", "not enough space on the disk")) {

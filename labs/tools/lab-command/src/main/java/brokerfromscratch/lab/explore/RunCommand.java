@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Gives the script the command line of a broker, and it replaces itself with that process ({@code exec}). So signals reach the
+ * Writes a broker's command line into a file, and the script {@code lab} runs it with {@code exec}. So signals reach the
  * broker, and the exit code is the broker's. On Windows, which has no {@code exec}, the broker is a child of this process.
  */
 @Command(name = "run", description = {
@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         + "From lab 36 on, it can start three nodes. The subcommands are the same, but stop kills the node.",
     "The small broker creates no topic by itself, so create yours first: ./lab kafka topics --create --topic readings"})
 public final class RunCommand implements Callable<Integer> {
-    /** The file from which the script reads the command line that it will become; null if no script waits for one. */
+    /** The file in which the script expects the command line to run next, or null if it doesn't expect one. */
     private static final String FOR_SCRIPT = System.getProperty("lab.become");
 
     @Spec
