@@ -2,8 +2,8 @@ lab: "31"
 name: own-topics
 title: A socket, and topics
 packageName: ownbroker
-minutes: 180
-taskMinutes: 60
+minutes: 190
+taskMinutes: 70
 learn: open a socket and answer a Kafka client's first requests
 moment: An unmodified Admin client creates two topics on your broker and lists them.
 
@@ -11,8 +11,8 @@ steps:
   - number: 1
     title: Answer ApiVersions
     kind: core
-    minutes: 60
-    taskMinutes: 5
+    minutes: 70
+    taskMinutes: 18
     file: Server.java, Frames.java, Request.java, Versions.java
     hints:
       - level: question

@@ -3,7 +3,7 @@ name: own-disk
 title: Records that survive
 packageName: ownbroker
 minutes: 210
-taskMinutes: 120
+taskMinutes: 135
 learn: keep records despite a kill or a torn file, store a retried batch only once, and let a Fetch wait
 moment: Your broker is killed twice under load, and every acknowledged reading is stored exactly once.
 
@@ -83,7 +83,7 @@ steps:
     title: Let a Fetch wait
     kind: core
     minutes: 40
-    taskMinutes: 15
+    taskMinutes: 30
     file: ReadRequests.java, State.java
     hints:
       - level: question

@@ -65,7 +65,7 @@
     replaces: |
       while (true) {
           var frame = new byte[in.readInt()];
-          in.readFully(frame);
+          in.read(frame);
           var header = RequestHeader.parse(ByteBuffer.wrap(frame));
           System.out.println(header.apiKey() + " in version " + header.apiVersion());
       }
@@ -117,6 +117,27 @@
   - name: newer-client-error
     file: Versions.java
     from: "if (!request.header().isApiVersionSupported())"
+
+  - name: read-frame
+    file: Frames.java
+    from: "static byte[] read("
+    replaces: |
+      static byte[] read(DataInputStream in) throws IOException {
+          var frame = new byte[in.readInt()];
+          in.read(frame);
+          return frame;
+      }
+    task: true
+    points: false
+    test: FrameTest
+    alternative: |
+      var length = Integer.toUnsignedLong(in.readInt());
+      if (length > MAX_BYTES) {
+          throw new java.net.ProtocolException("this is no Kafka client");
+      }
+      var frame = new byte[(int) length];
+      in.readFully(frame);
+      return frame;
 
 2:
   - name: settings

@@ -298,13 +298,6 @@
     replaces: |
       this.reads = new ReadRequests(state.topics());
 
-  - name: fetch-waits
-    file: ReadRequests.java
-    from: "var deadlineMs"
-    to: "return response;"
-    replaces: |
-      return readAll(asked);
-
   - name: is-full
     file: ReadRequests.java
     from: "boolean isFull("
@@ -329,3 +322,27 @@
           }
       }
       return missing <= 0;
+
+  - name: fetch-waits
+    file: ReadRequests.java
+    from: "FetchResponseData fetch("
+    replaces: |
+      FetchResponseData fetch(Request request) {
+          var asked = request.data(FetchRequestData.class);
+          return readAll(asked);
+      }
+    task: true
+    points: false
+    typed: ReadRequests.fetch
+    test: LongPollTest
+    alternative: |
+      var asked = request.data(FetchRequestData.class);
+      var beganMs = State.nowMs();
+      while (true) {
+          var response = readAll(asked);
+          var leftMs = asked.maxWaitMs() - (State.nowMs() - beganMs);
+          if (leftMs <= 0 || isFull(response, asked) || isEnough(response, asked.minBytes())) {
+              return response;
+          }
+          state.await(leftMs);
+      }

@@ -5,29 +5,17 @@
 # A piece that is only renamed, or changes only in a comment, needs no entry. For a removed piece, list one that writes the
 # same method, if that method stays.
 
-9:
-  31: [use-settings, create-one, validate]
-  32: [read, read-stops, stop, batches-from, may-send]
-  33: [journal-open]
+# Release 0 stands for those that didn't record themselves in the project.
+0:
+  31: [settings, use-settings, create-one, validate]
+  32: [append, store-batch, read, read-stops, stop, batches-from, may-send]
+  33: [journal-open, write-ahead, commit-entry, intact-entries, require-next, fetch-waits, is-full]
   34: [find-coordinator, fetch, fetch-one]
-  35: [expire, is-empty]
-  36: [peer, exchange, raft-start, decode]
-  37: [raft-makes-replication, disconnect]
-  38: [asked-at, support-since-asking, note-asking, committed-at-start, note-committed-at-start, catch-up-first]
-
-10:
-  31: [settings, validate]
-  32: [append, store-batch, may-send]
-  33: [write-ahead, commit-entry, intact-entries, require-next]
-  34: [fetch-one]
-  35: [right-to-commit]
-  36: [set-vote, majority, election-tick, start-ticks, check-timer, vote, recent-majority]
-  37: [has-news, send-early, accept, raft-passes-answers, fits, store]
-  38: [replace-entries, is-newer, make-room]
-
-11:
-  33: [fetch-waits, is-full]
-  35: [expire]
+  35: [expire, is-empty, right-to-commit]
+  36: [peer, exchange, raft-start, decode, set-vote, majority, election-tick, start-ticks, check-timer, vote, recent-majority]
+  37: [raft-makes-replication, disconnect, has-news, send-early, accept, raft-passes-answers, fits, store]
+  38: [asked-at, support-since-asking, note-asking, committed-at-start, note-committed-at-start, catch-up-first, replace-entries,
+       is-newer, make-room]
 
 12:
   32: [find-offset]
@@ -44,3 +32,7 @@
 
 26:
   33: [count-once, has-stored, find-retry, admit-retry]
+
+27:
+  31: [first-request, first-response, read-frame]
+  33: [fetch-waits]

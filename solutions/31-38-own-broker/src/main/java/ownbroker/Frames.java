@@ -9,6 +9,7 @@ import java.io.IOException;
 final class Frames {
     private static final int MAX_BYTES = 100 * 1024 * 1024;
 
+    /** Returns the next frame without its length. Throws if it is impossible or incomplete. */
     static byte[] read(DataInputStream in) throws IOException {
         var length = in.readInt();
         if (length < 0 || length > MAX_BYTES) {

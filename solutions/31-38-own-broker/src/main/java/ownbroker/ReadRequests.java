@@ -52,6 +52,7 @@ record ReadRequests(Topics topics, State state) {
         }
     }
 
+    /** Answers a Fetch as soon as the consumer should get its response, and no sooner. */
     FetchResponseData fetch(Request request) {
         var asked = request.data(FetchRequestData.class);
         var deadlineMs = State.nowMs() + asked.maxWaitMs();

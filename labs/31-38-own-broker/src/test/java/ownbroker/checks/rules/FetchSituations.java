@@ -9,8 +9,9 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
+import ownbroker.checks.rules.LongPollPlay.Event;
 
-/** The two decisions about the size of a Fetch response, with sizes around their limits. */
+/** The decisions about the size of a Fetch response and about its time, with values around their limits. */
 final class FetchSituations extends Situations {
     private static final int MAX_FETCH_BYTES = 8 * 1024 * 1024;
     private static final int SMALLEST_BATCH = 68;
@@ -91,6 +92,23 @@ final class FetchSituations extends Situations {
                 : "The response has " + bytes + " bytes in all.");
         expect("the number of partitions in the response", before.size(), partitionsOf(response).size(),
             "This very response goes to the consumer.");
+    }
+
+    /** Nothing happens in the last moments of a wait, when both a response with it and one without it are right. */
+    void fetch() throws IOException {
+        generate(150, () -> {
+            var maxWaitMs = dice.laterOneIn(3) ? dice.oneOf(0, 1, 30, 60_000, 600_000) : dice.oneOf(100, 500, 2_000);
+            var minBytes = Math.max(0, dice.size(0, 4) * LongPollPlay.BATCH_BYTES + dice.oneOf(-1, 0, 1, 1));
+            var play = new LongPollPlay(test, minBytes, maxWaitMs).withStored(dice.oneOf(0, 0, 0, 1, 3));
+            if (dice.laterOneIn(3)) {
+                play.withRoomFor(dice.between(1, 3));
+            }
+            for (int left = maxWaitMs < 30 ? 0 : dice.size(0, 8); left > 0; left--) {
+                play.at(dice.edgeOr(1, maxWaitMs - 10), dice.laterOneIn(10) ? Event.DELETION
+                    : dice.oneOf(List.of(Event.READING, Event.OTHER_TOPIC, Event.NO_REASON)));
+            }
+            play.play();
+        });
     }
 
     private static List<PartitionData> partitionsOf(FetchResponseData response) {

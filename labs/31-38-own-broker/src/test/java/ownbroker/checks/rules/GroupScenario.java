@@ -42,6 +42,11 @@ abstract class GroupScenario extends Scenario {
         sendPlan(names[0]);
         startOver();
         tell("A group is stable in generation 1, with the members %s.", names());
+        if (method.equals("rebalance")) {
+            tell("They joined in an earlier rebalance, which your method completed. It left hasRejoined set for %s.",
+                Stream.of(names).filter(name -> member(name).read("hasRejoined", Boolean.class))
+                    .reduce((some, next) -> some + ", " + next).orElse("nobody"));
+        }
     }
 
     Yours group() {

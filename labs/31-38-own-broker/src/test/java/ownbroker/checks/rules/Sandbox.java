@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class Sandbox implements BeforeEachCallback, AfterEachCallback {
     static final String FORCE = "force";
+    static final String CLOCK = "clock";
     /** About 35 days after the computer's start, which is too many milliseconds for an {@code int}. */
     private static final long START_MS = 3_000_000_123L;
 
@@ -24,10 +26,19 @@ final class Sandbox implements BeforeEachCallback, AfterEachCallback {
     private static SandboxLoader loader;
 
     private final Map<Path, String> voteFiles = new HashMap<>();
-    private final Map<String, Integer> calls = new HashMap<>();
-    private final Map<String, Runnable> listeners = new HashMap<>();
+    private final Map<String, Integer> calls = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> listeners = new ConcurrentHashMap<>();
     private volatile long nowMs = START_MS;
     private Error halt;                     // null unless Disk has just tried to end the process
+    private OtherThreads otherThreads;      // null unless the test plays them
+
+    /** A test has only one thread, so it does the work of the others while your code waits. */
+    interface OtherThreads {
+        /** Moves the clock to the end of the wait. Without a time limit, {@code maxMs} is the largest {@code long}. */
+        void whileWaiting(Object lock, long maxMs);
+
+        void whileSleeping();
+    }
 
     static Sandbox current() {
         return current;
@@ -56,11 +67,30 @@ final class Sandbox implements BeforeEachCallback, AfterEachCallback {
         nowMs += ms;
     }
 
+    void shareWith(OtherThreads others) {
+        otherThreads = others;
+    }
+
+    /** Without other threads, nothing can end a wait, so its whole time passes. */
+    void await(Object lock, long ms) {
+        if (otherThreads == null) {
+            pass(ms);
+        } else {
+            otherThreads.whileWaiting(lock, ms == 0 ? Long.MAX_VALUE : ms);
+        }
+    }
+
+    void sleep() {
+        if (otherThreads != null) {
+            otherThreads.whileSleeping();
+        }
+    }
+
     Map<Path, String> voteFiles() {
         return voteFiles;
     }
 
-    /** Returns how often there was a {@link #FORCE}, or a call of a method that {@link SandboxLoader} watches. */
+    /** Counts a {@link #FORCE}, a look at the {@link #CLOCK}, or the calls of a method that {@link SandboxLoader} watches. */
     int callsOf(String method) {
         return calls.getOrDefault(method, 0);
     }

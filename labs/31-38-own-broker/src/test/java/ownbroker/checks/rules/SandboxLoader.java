@@ -1,38 +1,45 @@
 package ownbroker.checks.rules;
 
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_void;
+
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.AccessFlag;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.ClassWriter;
-import net.bytebuddy.jar.asm.FieldVisitor;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 
 /**
  * Defines your classes again, so that they call {@link StandIns} for the clock and the disk. Breakpoints in them still work.
  * Their instance fields lose {@code final}, because tests set some of them and newer JDKs object if reflection sets a final one.
  */
 final class SandboxLoader extends ClassLoader {
-    private static final String STAND_INS = Type.getInternalName(StandIns.class);
+    private static final ClassDesc STAND_INS = ClassDesc.of(StandIns.class.getName());
     private static final String ANY_CLASS = "";
-    /** The methods that have a stand-in of the same name, and the class of yours in which their calls are replaced. */
-    private static final Map<String, String> REPLACED = Map.of(
-        "java/lang/System.nanoTime", ANY_CLASS,
-        "java/lang/Object.wait", ANY_CLASS,
-        "java/nio/channels/FileChannel.force", ANY_CLASS,
-        "java/io/FileDescriptor.sync", ANY_CLASS,
-        "org/apache/kafka/common/utils/Utils.flushDir", ANY_CLASS,
-        "java/lang/Runtime.halt", "Disk",
-        "java/nio/file/Files.writeString", "Election",
-        "java/nio/file/Files.move", "Election",
-        "java/nio/file/Files.exists", "Election",
-        "java/nio/file/Files.readString", "Election");
-    /** The given methods whose calls a test can follow. */
-    private static final Set<String> WATCHED = Set.of("Group.enter", "Election.setVote", "State.apply", "Journal.bytesBetween");
+    /** The methods that have a stand-in of the same name, by the class of yours in which their calls are replaced. */
+    private static final Map<String, Set<String>> REPLACED = Map.of(
+        ANY_CLASS, Set.of("System.nanoTime", "Object.wait", "TimeUnit.timedWait", "FileChannel.force", "FileDescriptor.sync",
+            "Utils.flushDir"),
+        "Disk", Set.of("Runtime.halt"),
+        "Election", Set.of("Files.writeString", "Files.move", "Files.exists", "Files.readString"),
+        "ReadRequests", Set.of("Thread.sleep", "TimeUnit.sleep", "Utils.sleep", "LockSupport.parkNanos",
+            "System.currentTimeMillis", "Instant.now"));
+    /** The methods whose calls a test can follow. */
+    private static final Set<String> WATCHED = Set.of("Group.enter", "Election.setVote", "State.apply", "Journal.bytesBetween",
+        "ReadRequests.readAll", "ReadRequests.isEnough");
 
     SandboxLoader(ClassLoader usual) {
         super(usual);
@@ -61,60 +68,49 @@ final class SandboxLoader extends ClassLoader {
         }
     }
 
-    private static byte[] rewritten(String className, byte[] original) {
-        var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        new ClassReader(original).accept(new ClassVisitor(Opcodes.ASM9, writer) {
-            @Override
-            public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
-                var isStatic = (access & Opcodes.ACC_STATIC) != 0;
-                return super.visitField(isStatic ? access : access & ~Opcodes.ACC_FINAL, name, descriptor, signature, value);
+    private byte[] rewritten(String className, byte[] original) {
+        var files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(this)));
+        return files.transformClass(files.parse(original), (type, member) -> {
+            switch (member) {
+                case FieldModel field when !field.flags().has(AccessFlag.STATIC) -> type.withField(field.fieldName(),
+                    field.fieldType(), field.flags().flagsMask() & ~ClassFile.ACC_FINAL);
+                case MethodModel method -> type.transformMethod(method,
+                    MethodTransform.transformingCode(callingStandIns(className, className + "." + method.methodName())));
+                default -> type.with(member);
             }
-
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
-                return new CallsStandIns(className, name, super.visitMethod(access, name, descriptor, signature, thrown));
-            }
-        }, 0);
-        return writer.toByteArray();
+        });
     }
 
-    private static final class CallsStandIns extends MethodVisitor {
-        private final String className;
-        private final String method;
-
-        CallsStandIns(String className, String methodName, MethodVisitor next) {
-            super(Opcodes.ASM9, next);
-            this.className = className;
-            this.method = className + "." + methodName;
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            // Compilers disagree on whether wait belongs to Object or to the class that inherits it.
-            var declaring = name.equals("wait") ? "java/lang/Object" : owner;
-            var place = REPLACED.get(declaring + "." + name);
-            if (ANY_CLASS.equals(place) || className.equals(place)) {
-                var ofStandIn = opcode == Opcodes.INVOKESTATIC ? descriptor : "(L" + declaring + ";" + descriptor.substring(1);
-                if (hasStandIn(name, ofStandIn)) {
-                    super.visitMethodInsn(Opcodes.INVOKESTATIC, STAND_INS, name, ofStandIn, false);
-                    return;
-                }
+    private static CodeTransform callingStandIns(String className, String method) {
+        return (code, element) -> {
+            if (element instanceof ReturnInstruction && WATCHED.contains(method)) {
+                code.ldc(method).invokestatic(STAND_INS, "returned", MethodTypeDesc.of(CD_void, CD_String));
             }
-            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-        }
-
-        private static boolean hasStandIn(String name, String descriptor) {
-            return Stream.of(StandIns.class.getDeclaredMethods())
-                .anyMatch(each -> each.getName().equals(name) && Type.getMethodDescriptor(each).equals(descriptor));
-        }
-
-        @Override
-        public void visitInsn(int opcode) {
-            if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN && WATCHED.contains(method)) {
-                super.visitLdcInsn(method);
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, STAND_INS, "returned", "(Ljava/lang/String;)V", false);
+            if (element instanceof InvokeInstruction call && hasStandIn(call, className)) {
+                code.invokestatic(STAND_INS, call.name().stringValue(), typeOfStandIn(call));
+            } else {
+                code.with(element);
             }
-            super.visitInsn(opcode);
+        };
+    }
+
+    private static boolean hasStandIn(InvokeInstruction call, String className) {
+        var called = ownerOf(call).displayName() + "." + call.name();
+        if (!REPLACED.get(ANY_CLASS).contains(called) && !REPLACED.getOrDefault(className, Set.of()).contains(called)) {
+            return false;
         }
+        return Stream.of(StandIns.class.getDeclaredMethods()).filter(each -> call.name().equalsString(each.getName()))
+            .map(each -> MethodType.methodType(each.getReturnType(), each.getParameterTypes()).descriptorString())
+            .anyMatch(typeOfStandIn(call).descriptorString()::equals);
+    }
+
+    private static MethodTypeDesc typeOfStandIn(InvokeInstruction call) {
+        var isStatic = call.opcode() == Opcode.INVOKESTATIC;
+        return isStatic ? call.typeSymbol() : call.typeSymbol().insertParameterTypes(0, ownerOf(call));
+    }
+
+    /** Compilers disagree on whether {@code wait} belongs to {@code Object} or to the class that inherits it. */
+    private static ClassDesc ownerOf(InvokeInstruction call) {
+        return call.name().equalsString("wait") ? CD_Object : call.owner().asSymbol();
     }
 }

@@ -66,7 +66,7 @@ abstract class Scenario {
         journal.read("file", Closeable.class).close();
     }
 
-    private static boolean isStub(Throwable thrown) {
+    static boolean isStub(Throwable thrown) {
         return thrown instanceof UnsupportedOperationException && String.valueOf(thrown.getMessage()).startsWith(STUB);
     }
 

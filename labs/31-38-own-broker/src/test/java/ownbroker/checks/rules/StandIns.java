@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /** In a {@link Sandbox}, your classes call these methods instead of the library methods with the same names. */
@@ -15,12 +17,60 @@ public final class StandIns {
     private StandIns() {}
 
     public static long nanoTime() {
-        return TimeUnit.MILLISECONDS.toNanos(Sandbox.current().nowMs());
+        return TimeUnit.MILLISECONDS.toNanos(currentTimeMillis());
     }
 
-    /** A test has no second thread that could end the wait, so its whole time passes. */
+    public static long currentTimeMillis() {
+        Sandbox.current().noteCall(Sandbox.CLOCK);
+        return Sandbox.current().nowMs();
+    }
+
+    public static Instant now() {
+        return Instant.ofEpochMilli(currentTimeMillis());
+    }
+
+    public static void wait(Object lock) {
+        wait(lock, 0);
+    }
+
     public static void wait(Object lock, long ms) {
-        Sandbox.current().pass(ms);
+        if (ms < 0) {
+            throw new IllegalArgumentException("timeout value is negative");
+        }
+        if (!Thread.holdsLock(lock)) {
+            throw new IllegalMonitorStateException("current thread is not owner");
+        }
+        Sandbox.current().await(lock, ms);
+    }
+
+    public static void wait(Object lock, long ms, int nanos) {
+        wait(lock, nanos > 0 ? ms + 1 : ms);
+    }
+
+    public static void timedWait(TimeUnit unit, Object lock, long timeout) {
+        if (timeout > 0) {
+            wait(lock, Math.max(1, unit.toMillis(timeout)));
+        }
+    }
+
+    public static void sleep(long ms) {
+        Sandbox.current().sleep();
+    }
+
+    public static void sleep(long ms, int nanos) {
+        Sandbox.current().sleep();
+    }
+
+    public static void sleep(Duration time) {
+        Sandbox.current().sleep();
+    }
+
+    public static void sleep(TimeUnit unit, long time) {
+        Sandbox.current().sleep();
+    }
+
+    public static void parkNanos(long nanos) {
+        Sandbox.current().sleep();
     }
 
     public static void force(FileChannel channel, boolean withMetadata) {

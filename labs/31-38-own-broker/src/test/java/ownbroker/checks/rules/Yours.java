@@ -7,6 +7,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -142,7 +143,7 @@ record Yours(Object object, Object lock) {
                     return method.invoke(target, unwrap(arguments));
                 }
             } catch (InvocationTargetException e) {
-                throw new AssertionError(nameOf(type, name) + " threw " + e.getCause(), e.getCause());
+                throw new AssertionError(nameOf(type, name) + " threw " + e.getCause() + meaningOf(e.getCause()), e.getCause());
             } catch (IllegalArgumentException | ReflectiveOperationException e) {
                 // This one has other parameters than the book's.
             } finally {
@@ -150,6 +151,20 @@ record Yours(Object object, Object lock) {
             }
         }
         throw missing(nameOf(type, name));
+    }
+
+    /** Explains an exception whose own message says nothing about the broker. */
+    private static String meaningOf(Throwable thrown) {
+        var isFromJournal = Stream.of(thrown.getStackTrace()).filter(frame -> frame.getClassName().startsWith("ownbroker."))
+            .limit(1).anyMatch(frame -> frame.getClassName().equals("ownbroker.Journal")
+                && Set.of("termAt", "read").contains(frame.getMethodName()));
+        return switch (thrown) {
+            case IndexOutOfBoundsException _ when isFromJournal -> "\nIt asked the journal about an entry that isn't there. "
+                + "The node would give no answer at all, and be asked the same again and again.";
+            case ConcurrentModificationException _ -> "\nA collection was changed while a loop was still going through it, "
+                + "perhaps by a method that the loop calls. That takes no second thread.";
+            default -> "";
+        };
     }
 
     private static String nameOf(Class<?> type, String member) {

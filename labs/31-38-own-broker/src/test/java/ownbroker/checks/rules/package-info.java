@@ -16,9 +16,9 @@
  * broker can reach, and allow every safe choice. Take all choices from {@code dice}, whose {@code size} and {@code laterOneIn}
  * keep the first situations small.
  *
- * <p>Tests run in a {@code Sandbox}, which replaces the clock and every {@code force} in the reader's classes. Move the time with
- * {@code sandbox.pass}, and give a journal with many entries a {@code MemoryFile}. A task's tests should take less than half a
- * second.
+ * <p>Tests run in a {@code Sandbox}, which replaces the clock, waits and {@code force} in the reader's classes. Move the time
+ * with {@code sandbox.pass}, and give a journal with many entries a {@code MemoryFile}. A task's tests should take less than half
+ * a second.
  *
  * <p>Use {@code Yours.need} to skip a test until the reader has its pieces. Don't swallow a stub's exception, because its message
  * is how {@code lab} recognizes an open task. The test classes are reused for many programs, so keep none of the reader's classes

@@ -42,10 +42,6 @@ public record Repository(Path root) {
         return root.resolve("mini-broker/target/mini-broker.jar");
     }
 
-    public Path clusterJar() {
-        return jarOf("mini-broker/cluster", "brokers");
-    }
-
     public Path commandJar() {
         return root.resolve("labs/tools/lab-command/target/lab-command.jar");
     }

@@ -41,8 +41,8 @@ class RecommendedCourseCheck {
     private static final String FINISHED = "solutions/31-38-own-broker";
     private static final Pieces OURS = Pieces.read(BUILT.root().resolve(FINISHED));
     private static final Piece FIRST = OURS.tasks().get(0);
-    private static final String STUB = "throw new UnsupportedOperationException(\"Your turn: self\");";
-    private static final String WRONG = "return new Node(0, \"127.0.0.1\", 1);";
+    private static final String STUB = "throw new UnsupportedOperationException(\"Your turn: read\");";
+    private static final String WRONG = "return new byte[in.readInt()];";
     private static final String RIGHT = String.join("\n", FIRST.task().body());
     private static final String SCRIPT = OS.WINDOWS.isCurrentOs() ? "lab.cmd" : "lab";
 
@@ -76,7 +76,7 @@ class RecommendedCourseCheck {
         start();
         save(RIGHT);
 
-        assertThat(lab(0, "check")).contains("Step 2 is green", "Get your next task");
+        assertThat(lab(0, "check")).contains("Step 1 is green", "Get your next task");
     }
 
     @Test
@@ -85,16 +85,16 @@ class RecommendedCourseCheck {
     void firstTask() throws IOException {
         start();
         try (var watch = RunningWatch.piped(command("watch"))) {
-            watch.shows("Checking 31-own-topics whenever you save", "open    Settings.self");
+            watch.shows("Checking 31-own-topics whenever you save", "open    Frames.read");
 
             save(WRONG);
-            watch.shows("FAILED  Settings.self");
-            assertThat(lab(1, "check", "31", "2", "--rules")).contains("FAILED  Settings.self");
+            watch.shows("FAILED  Frames.read");
+            assertThat(lab(1, "check", "31", "1", "--rules")).contains("FAILED  Frames.read");
 
             save(RIGHT);
-            watch.shows("ok      Settings.self", "Step 2 is green", "after the change", "Step 2  green");
+            watch.shows("ok      Frames.read", "Step 1 is green", "after the change", "Step 1  green");
         }
-        assertThat(lab(0, "check")).contains("Step 2 is green", "Get your next task");
+        assertThat(lab(0, "check")).contains("Step 1 is green", "Get your next task");
     }
 
     @Test
@@ -104,20 +104,20 @@ class RecommendedCourseCheck {
     void atTerminal() throws IOException {
         start();
         try (var watch = RunningWatch.inTerminal(command("watch"), 100, 40)) {
-            var task = watch.shows("self: ", "getHostString", "open    Settings.self", "a task is open").stream()
+            var task = watch.shows("read: ", "EOFException", "open    Frames.read", "a task is open").stream()
                 .takeWhile(line -> !line.startsWith("open ")).toArray(String[]::new);
 
             save("return nonsense;");
             assertThat(watch.shows("there is no variable nonsense", "your code doesn't compile")).startsWith(task);
             save(WRONG);
-            assertThat(watch.shows("FAILED  Settings.self", "expected", "a quick test fails")).startsWith(task);
+            assertThat(watch.shows("FAILED  Frames.read", "a quick test fails")).startsWith(task);
             Folders.delete(root.resolve(PROJECT + "/target"));          // as mvn clean does
             Folders.delete(root.resolve("target/lab/rules"));           // as another command does after a long break
             save(RIGHT);
-            watch.shows("ok      Settings.self", "Press n to go on", "the step's checks pass");
+            watch.shows("ok      Frames.read", "Press n to go on", "the step's checks pass");
 
             watch.press('n');
-            watch.shows("Lab 31, step 3", "open    Topics.validate", "a task is open");
+            watch.shows("Lab 31, step 2", "open    Settings.self", "a task is open");
             watch.press('q');
             assertThat(watch.awaitEnd()).isZero();
         }
@@ -128,11 +128,9 @@ class RecommendedCourseCheck {
     @DisplayName("a check fails if the clients notice nothing, but a quick test does")
     void greenMeansRight() throws IOException {
         start();
-        save("""
-            var address = plaintextAddress("advertised.listeners");
-            return new Node(Integer.parseInt(text("node.id")), address.getHostString(), address.getPort());""");
+        save("return in.readNBytes(in.readInt());");
 
-        assertThat(lab(1, "check")).contains("Step 2 is green", "a quick test finds a fault", "FAILED  Settings.self");
+        assertThat(lab(1, "check")).contains("Step 1 is green", "a quick test finds a fault", "FAILED  Frames.read");
         assertThat(Files.readString(root.resolve(PROJECT + "/target/lab/results.json"))).contains("failedQuickTests");
     }
 
@@ -140,7 +138,7 @@ class RecommendedCourseCheck {
     @Tag("long")
     @DisplayName("the quick tests of a later step or lab say where the project is")
     void laterStep() throws IOException {
-        var where = "Your project is at step 31.2";
+        var where = "Your project is at step 31.1";
         start();
 
         assertThat(lab(3, "check", "33", "1", "--rules")).contains(where).doesNotContain("own design");
@@ -164,7 +162,7 @@ class RecommendedCourseCheck {
     private void start() throws IOException {
         Folders.delete(new Repository(root).learner());
         Folders.fill(sources(), OwnBrokerSource.EMPTY.files());
-        assertThat(lab(0, "start", "--tasks")).containsPattern("write +Settings.self");
+        assertThat(lab(0, "start", "--tasks")).containsPattern("write +Frames.read");
         withStub = Files.readString(sources().resolve(FIRST.path()));
         assertThat(withStub).contains(STUB);
     }

@@ -1,11 +1,14 @@
 package brokerfromscratch.lab.author;
 
 import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.ChallengeRun;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.LabClassPath;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.main.AuthorTool;
 import brokerfromscratch.lab.rules.RulesRun;
@@ -26,7 +29,7 @@ import picocli.CommandLine.Parameters;
     "Our broker must fail a lab before it, compile wherever the book runs it, and pass each step's checks after that step.",
     "The exit code is 1 if a proof fails."})
 public final class StagesCommand implements AuthorTool {
-    private enum Part { texts, pieces, before, after, moment, tasks, stubs, alternatives, mistake, mistakes, exam }
+    private enum Part { texts, pieces, before, after, moment, tasks, stubs, alternatives, mistake, mistakes, exam, challenge }
 
     @Parameters(paramLabel = "NN", arity = "0..*", description = "The numbers of labs (default: all).")
     private List<String> labs = List.of();
@@ -34,11 +37,12 @@ public final class StagesCommand implements AuthorTool {
     @Option(names = "--only", paramLabel = "PART", split = ",",
         description = "Some of: texts, pieces, before, after, moment (of after, only this), mistakes, mistake (only the first), "
             + "tasks or stubs (the quick tests judge each task's answers, stub and wrong answers), "
-            + "alternatives (the other answers to all tasks pass the checks), exam (of lab 38).")
-    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.moment, Part.mistake, Part.exam));
+            + "alternatives (the other answers to all tasks pass the checks), exam (of lab 38), "
+            + "challenge (which our broker leaves to the reader).")
+    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.moment, Part.mistake, Part.exam, Part.challenge));
 
     @Option(names = "--command", paramLabel = "COMMAND",
-        description = "For after, moment and exam: another broker, such as the finished one. It must pass the same checks.")
+        description = "For after, moment, exam and challenge: another broker. It must pass the same checks.")
     private String command;
 
     @Option(names = "--apache", paramLabel = "DIR", description = "The same for Apache Kafka, whose jars are in this folder.")
@@ -62,8 +66,11 @@ public final class StagesCommand implements AuthorTool {
                 prove(new StageProofs(lab, LabPlaces.of(lab), engine, tests));
                 if (parts.contains(Part.exam) && lab.lab().equals(ExamRun.LAB)) {
                     var ours = lab.check().withSources(lab.finishedRoot());
-                    holds &= new ExamRun(ours, apache == null ? command : commandForApache(), null)
-                        .run(lab.repository(), lab.home(), terminal) == 0;
+                    holds &= new ExamRun(ours, otherBroker(), null).run(lab.repository(), lab.home(), terminal) == 0;
+                }
+                if (parts.contains(Part.challenge)) {
+                    var job = lab.check(otherBroker(), false, false).withSources(lab.finishedRoot());
+                    holds &= new ChallengeRun(job, lab.home()).run(lab.repository(), terminal) == 0;
                 }
             }
         }
@@ -85,7 +92,7 @@ public final class StagesCommand implements AuthorTool {
                 tell(proofs.passesStep(step.number()));
             }
         } else if (parts.contains(Part.after) || parts.contains(Part.moment)) {
-            tell(proofs.passes(apache == null ? command : commandForApache(), !parts.contains(Part.after)));
+            tell(proofs.passes(otherBroker(), !parts.contains(Part.after)));
         }
         proveTasks(proofs);
         var count = mistakesToProve();
@@ -110,9 +117,13 @@ public final class StagesCommand implements AuthorTool {
         return parts.contains(Part.mistake) ? 1 : 0;
     }
 
-    private String commandForApache() {
+    /** Returns the command that starts the broker to be judged instead of ours, or null. */
+    private String otherBroker() {
+        if (apache == null) {
+            return command;
+        }
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
-            + Repository.ofThisCommand().clusterJar();
+            + ChildProcess.joined(LabClassPath.of(Repository.ofThisCommand()).ours());
         return "\"%s\" -Xmx512m %s -cp \"%s\" %s"
             .formatted(Processes.jdk("java"), String.join(" ", Processes.JAVA_OPTIONS), classPath,
                 KafkaAsProgram.class.getName());

@@ -11,19 +11,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ResponseHeaderData;
@@ -51,6 +56,7 @@ class ProtocolPageTest {
         for (var needed : Needed.ALL) {
             page = with(page, needed.api().name, messages(needed));
         }
+        page = with(page, Needed.FOR_CHALLENGE.api().name, messages(Needed.FOR_CHALLENGE));
         page = with(page, "errors", errors(with(page, "errors", "")));
         if (Boolean.getBoolean("protocol.update")) {
             Files.writeString(PAGE, page);
@@ -69,7 +75,7 @@ class ProtocolPageTest {
         crc.update(bytes, 21, bytes.length - 21);
 
         var found = new HashMap<String, Long>();
-        for (var line : block("batch-fields")) {
+        for (var line : block(PAGE, "batch-fields")) {
             var words = line.strip().split(" +(int)?");             // the position, the name, and the number of bits
             var position = Integer.parseInt(words[0]);
             found.put(words[1], new BigInteger(1, bytes, position, Integer.parseInt(words[2]) / Byte.SIZE).longValue());
@@ -89,14 +95,47 @@ class ProtocolPageTest {
         var bytes = Utils.toArray(
             RequestUtils.serialize(new ResponseHeaderData().setCorrelationId(7), (short) 0, response, (short) 0));
 
-        var shown = block("refusal").stream().map(line -> line.split("  ")[0].replace(" ", "")).collect(Collectors.joining());
+        var shown = block(PAGE, "refusal").stream().map(line -> line.split("  ")[0].replace(" ", ""))
+            .collect(Collectors.joining());
 
         assertThat(shown).isEqualTo(HexFormat.of().toHexDigits(bytes.length) + HexFormat.of().formatHex(bytes));
     }
 
+    @Test
+    @DisplayName("agrees with chapter 31, whose bytes are the first request of Kafka's Admin")
+    void firstRequest() throws IOException {
+        try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + listener.getLocalPort(),
+                "client.id", "adminclient-1"));
+            try (var connection = listener.accept()) {
+                var shown = bytesIn("31-own-topics", "first-bytes");
+                assertThat(connection.getInputStream().readNBytes(Integer.BYTES)).isEqualTo(Arrays.copyOf(shown, Integer.BYTES));
+                assertThat(connection.getInputStream().readNBytes(shown.length - Integer.BYTES))
+                    .isEqualTo(Arrays.copyOfRange(shown, Integer.BYTES, shown.length));
+            } finally {
+                admin.close(Duration.ZERO);
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("agrees with chapter 32, whose bytes are a batch as Kafka writes it")
+    void batchInChapter() throws IOException {
+        var records = MemoryRecords.withIdempotentRecords(Compression.NONE, 42, (short) 0, 0,
+            new SimpleRecord(1_800_000_000_000L, Utils.utf8("c-1"), Utils.utf8("-18.1")),
+            new SimpleRecord(1_800_000_000_002L, Utils.utf8("c-3"), Utils.utf8("-18.4")));
+
+        assertThat(bytesIn("32-own-records", "batch-bytes")).isEqualTo(Utils.toArray(records.buffer()));
+    }
+
+    private static byte[] bytesIn(String chapter, String anchor) throws IOException {
+        return HexFormat.of().parseHex(block(PAGE.resolveSibling("chapters/" + chapter + ".adoc"), anchor).stream()
+            .map(line -> line.split("  ")[0].replace(" ", "")).collect(Collectors.joining()));
+    }
+
     /** Returns the lines of the listing with this anchor. */
-    private static List<String> block(String anchor) throws IOException {
-        return Files.readAllLines(PAGE).stream().dropWhile(line -> !line.equals("[#" + anchor + "]")).skip(2)
+    private static List<String> block(Path page, String anchor) throws IOException {
+        return Files.readAllLines(page).stream().dropWhile(line -> !line.equals("[#" + anchor + "]")).skip(2)
             .takeWhile(line -> !line.equals("----")).toList();
     }
 

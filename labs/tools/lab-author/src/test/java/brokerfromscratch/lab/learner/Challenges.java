@@ -30,6 +30,53 @@ final class Challenges {
         return challenge.listings.stream().flatMap(String::lines).map(String::strip).toList();
     }
 
+    /** Types the answer with the mistake that the chapter warns of. Returns a part of the story that its check must tell. */
+    static String solveWrongly(Computer computer, int lab) throws IOException {
+        return new Challenges(computer, lab).typeTemptingAnswer(lab);
+    }
+
+    private String typeTemptingAnswer(int lab) throws IOException {
+        var code = listings.getFirst();
+        switch (lab) {
+            case 31 -> {
+                edit("Topics", "Errors validate\\(.*", "$0\n" + code);
+                return "ignore only this error";
+            }
+            case 32 -> {
+                edit("Topics", " produce\\(Request.*", "$0\n" + code.replace("batch.sizeInBytes()", "request.bytes().length"));
+                return "harms nobody";
+            }
+            case 33 -> {
+                type(lab);
+                edit("Journal", "Files.createTempFile\\(.*", "folder.resolve(\"journal.damaged\");");
+                return "has overwritten its copy";
+            }
+            case 34 -> {
+                type(lab);
+                edit("Broker", "DELETE_GROUPS -> cluster.commit", "DELETE_GROUPS -> state.apply");
+                return "but not the deletions";
+            }
+            case 35 -> {
+                before("Group", "waitWhile(member, () -> generation == oldGeneration", code);
+                return "would stop the whole group";
+            }
+            case 36 -> {
+                type(lab);
+                edit("Raft", "election.restartTimer\\(\\);", "return;");
+                return "must still step down";
+            }
+            case 37 -> {
+                before("Partition", "batch.ensureValid", "if (batch.maxTimestamp() > System.currentTimeMillis() + 3_600_000) "
+                    + "throw Errors.INVALID_TIMESTAMP.exception();");
+                return "replays it tomorrow";
+            }
+            default -> {
+                edit("Election", "SUPPORT_LASTS_MS = 3_000", "SUPPORT_LASTS_MS = 1_500");
+                return "a newer commit";
+            }
+        }
+    }
+
     private void type(int lab) throws IOException {
         var code = listings.get(0);
         var lines = listings.get(listings.size() - 1).lines().toList();
@@ -48,10 +95,7 @@ final class Challenges {
                 before("Broker", "default ->", lines.get(1));
                 before("State", "default ->", lines.get(2));
             }
-            case 35 -> {
-                edit("Group", "(?s) join\\(.*?;", "$0\n" + code);
-                before("Group", "private final ", "private static final int MAX_SIZE = 100;");
-            }
+            case 35 -> edit("Group", " join\\(.*\\{", "$0\n" + code);
             case 36 -> {
                 before("Raft", "\n}", code);
                 edit("Raft", "everyTick\\(.*\\)", "everyTick(raft::tick)");

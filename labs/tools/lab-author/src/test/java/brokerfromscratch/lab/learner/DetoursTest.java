@@ -4,19 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.check.CheckEngine;
-import brokerfromscratch.lab.check.Status;
-import brokerfromscratch.lab.course.Milestones;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.project.Stop;
-import brokerfromscratch.lab.rules.RulesRun;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.TaskRoute;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,36 +95,5 @@ class DetoursTest {
         Folders.delete(computer.root().resolve(".lab"));
         assertThat(computer.lab("start --ours")).contains("your answers: 1");
         assertThat(computer.sources().resolve(ProjectRecord.PATH)).content(UTF_8).contains("33-commit-entry: stub, green");
-    }
-
-    @Test
-    @DisplayName("keeps the book's answers to all challenges up to the end, and passes all checks with them")
-    @EnabledIfSystemProperty(named = "challenges", matches = "true")
-    void challenges() throws Exception {
-        var typed = new ArrayList<String>();
-        computer.lab("start --tasks");
-        for (int lab = 31; lab <= 38; lab++) {
-            var file = computer.context().course().ownBrokerLab(lab).file();
-            while (computer.project().position().step().comesBefore(new Stop(lab, file.steps().size()))
-                    || !Passed.of(computer.context()).pending().isEmpty()) {
-                assertThat(computer.lab("start --ours")).doesNotContain("replaced", "compile");
-            }
-            typed.addAll(Challenges.solve(computer, lab));
-            new Milestones(computer.context().progress()).passedAgain(file);
-        }
-        assertThat(String.join("", computer.project().files().values())).contains(typed);
-
-        var last = computer.context().course().ownBrokerLab(38);
-        try (var tests = new RulesRun(new Repository(computer.root()), last.check(), last::pieces)) {
-            for (int lab = 31; lab <= 38; lab++) {
-                var report = tests.ofLab(computer.sources(), lab);
-                assertThat(report.exitCode()).as("%s", String.join("\n", report.lines())).isZero();
-            }
-        }
-        try (var engine = CheckEngine.open(new Repository(computer.root()))) {
-            var report = engine.check(last.check());
-            assertThat(report.checks()).isNotEmpty().filteredOn(check -> check.status() == Status.FAILED).isEmpty();
-            assertThat(report.isMomentGreen()).isTrue();
-        }
     }
 }

@@ -98,7 +98,8 @@ final class CheckPlan {
         var calls = new CheckCalls(loader);
         var classes = new ArrayList<CheckClass>();
         for (var name : classNames) {
-            if (name.endsWith("Check") && !name.contains("$") && labOf(name, request).compareTo(request.lab().lab()) <= 0) {
+            if (request.judge().isOfChecks(name) && !name.contains("$")
+                    && labOf(name, request).compareTo(request.lab().lab()) <= 0) {
                 var checks = read(name, request, loader, calls);
                 classes.addAll(request.judge().parts(checks));
             }

@@ -60,7 +60,7 @@ record CheckText(LabReport report, Requirements page, boolean unfolds, ReportLin
         lines.labelled("your code  ", isSaid ? "" : String.join("\n", check.where()));
     }
 
-    private void printed(CheckResult check) {
+    void printed(CheckResult check) {
         if (report.isFromOutside()) {
             check.output().forEach(lines::indented);        // the last requests, which are its story
             return;

@@ -29,6 +29,11 @@ public sealed interface Judge extends Serializable permits ExerciseRun, InsideRu
     /** Tells the checks in this process where the compiled code is. */
     void announce(LearnerClasses classes, LabClassPath classPath);
 
+    /** Returns true if the class with this full name has checks to run. */
+    default boolean isOfChecks(String className) {
+        return className.endsWith("Check");
+    }
+
     /** Returns the steps in the order in which they are checked. */
     List<Integer> inOrder(Stream<Integer> steps);
 

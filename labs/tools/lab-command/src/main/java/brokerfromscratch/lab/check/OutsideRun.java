@@ -20,10 +20,18 @@ import java.util.stream.Stream;
  * @param directory in which it starts
  * @param firstStep is checked before the others
  * @param untilRed  the first check that fails ends the run
- * @param repeats   the checks of all earlier labs follow the moment
+ * @param scope     which checks run
  */
-public record OutsideRun(List<String> command, String directory, int firstStep, boolean untilRed, boolean repeats)
+public record OutsideRun(List<String> command, String directory, int firstStep, boolean untilRed, Scope scope)
         implements Judge {
+    public enum Scope {
+        /** The checks of all earlier labs follow the moment. */
+        WITH_EARLIER_LABS,
+        ONLY_THIS_LAB,
+        /** Instead of the lab's checks, those of its chapter's first challenge run. */
+        CHALLENGE
+    }
+
     public static final String HELP = "Labs 31 to 38: check the program that this command starts, written in any language. "
         + "The path of its settings file is passed as an extra argument.";
     /** These checks wait for elections, and give up by themselves. */
@@ -32,23 +40,27 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
 
     /** All checks of the learner's sources, in the order of the lab. */
     public static OutsideRun complete() {
-        return new OutsideRun(List.of(), Path.of("").toAbsolutePath().toString(), 1, false, true);
+        return new OutsideRun(List.of(), Path.of("").toAbsolutePath().toString(), 1, false, Scope.WITH_EARLIER_LABS);
     }
 
     public OutsideRun from(int step) {
-        return new OutsideRun(command, directory, step, untilRed, repeats);
+        return new OutsideRun(command, directory, step, untilRed, scope);
     }
 
     public OutsideRun in(Path folder) {
-        return new OutsideRun(command, folder.toAbsolutePath().toString(), firstStep, untilRed, repeats);
+        return new OutsideRun(command, folder.toAbsolutePath().toString(), firstStep, untilRed, scope);
     }
 
     public OutsideRun untilRed(boolean isUntilRed) {
-        return new OutsideRun(command, directory, firstStep, isUntilRed, repeats);
+        return new OutsideRun(command, directory, firstStep, isUntilRed, scope);
     }
 
     public OutsideRun withoutEarlierLabs() {
-        return new OutsideRun(command, directory, firstStep, untilRed, false);
+        return new OutsideRun(command, directory, firstStep, untilRed, Scope.ONLY_THIS_LAB);
+    }
+
+    public OutsideRun ofChallenge() {
+        return new OutsideRun(command, directory, firstStep, untilRed, Scope.CHALLENGE);
     }
 
     /** Judges what a command starts, unless it is null. No shell reads it: it has words, and quotes around those with blanks. */
@@ -64,7 +76,7 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
         if (program.getParent() != null) {
             words.set(0, program.getAbsolutePath());        // Windows would look for it beside the process of the checks
         }
-        return new OutsideRun(List.copyOf(words), directory, firstStep, untilRed, repeats);
+        return new OutsideRun(List.copyOf(words), directory, firstStep, untilRed, scope);
     }
 
     private static String withoutQuotes(MatchResult word) {
@@ -100,6 +112,11 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
     }
 
     @Override
+    public boolean isOfChecks(String className) {
+        return scope == Scope.CHALLENGE ? className.endsWith("Challenge") : Judge.super.isOfChecks(className);
+    }
+
+    @Override
     public List<Integer> inOrder(Stream<Integer> steps) {
         return Stream.concat(Stream.of(firstStep), steps).distinct().toList();
     }
@@ -111,7 +128,7 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
 
     @Override
     public boolean wants(CheckResult check) {
-        return repeats || !check.isOfEarlierLab();
+        return scope == Scope.WITH_EARLIER_LABS || !check.isOfEarlierLab();
     }
 
     @Override

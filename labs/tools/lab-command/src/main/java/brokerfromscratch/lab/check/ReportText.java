@@ -67,6 +67,15 @@ public final class ReportText {
         return text.lines.all();
     }
 
+    /** Returns what went wrong in a check that belongs to no step, with its last requests. */
+    static List<String> storyOfFailure(String heading, CheckResult check, LabReport report, Path home) {
+        var text = new ReportText(report, home, new Style(false, false));
+        text.lines.add(heading);
+        text.checkText.failure(check);
+        text.checkText.printed(check);
+        return text.lines.all();
+    }
+
     /** Returns the first failure of code that is not the learner's, and so without advice. Without one, it returns the report. */
     public static List<String> firstFailure(LabReport report, Path home, boolean symbols) {
         var text = new ReportText(report, home, new Style(symbols, false));

@@ -54,7 +54,6 @@ public record CarriedProgress(LearnerContext context) {
         for (var lab : labs()) {
             if (news.contains(done(lab)) || news.contains(green(lab))) {
                 milestones.passedElsewhere(lab.file(), news.contains(done(lab)));
-                vouchForNoAnswerIn(lab);
             }
         }
         if (news.contains(ALL_LABS)) {
@@ -64,12 +63,6 @@ public record CarriedProgress(LearnerContext context) {
             milestones.finalePassed(ExamRun.COMMAND);
         }
         context.progress().noteCarried(news);
-    }
-
-    /** Without this, the lab's green steps would look like those of release 10, which count for any answer. */
-    private void vouchForNoAnswerIn(OwnBrokerLab lab) {
-        var tasks = lab.pieces().tasks().stream().filter(task -> lab.lab().equals(String.valueOf(task.lab()))).toList();
-        context.progress().changeTasks(tasks, (task, old) -> old.green() == null ? old.withGreen("") : old);
     }
 
     private static String done(OwnBrokerLab lab) {

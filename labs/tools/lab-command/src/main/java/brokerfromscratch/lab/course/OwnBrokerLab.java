@@ -174,7 +174,8 @@ public final class OwnBrokerLab extends CourseLab {
             guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
             var record = sources.equals(sourceRoot()) ? shared.record() : ProjectRecord.NONE;
             var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure, trial),
-                shared.ours().changes().after(record.release()), record.pace() == Pace.TASKS ? supplied() : Optional.empty());
+                shared.ours().changes().possiblyAfter(record.release()),
+                record.pace() == Pace.TASKS ? supplied() : Optional.empty());
             return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
         } catch (IOException | UncheckedIOException | LabException e) {
             return List.of();                       // a file is being replaced, is too large, or is missing: the verdict stands

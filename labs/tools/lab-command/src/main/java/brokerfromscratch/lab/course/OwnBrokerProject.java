@@ -80,16 +80,16 @@ public final class OwnBrokerProject {
         }
     }
 
-    /** Returns the project's record, or else what release 10 kept in the progress file. That file also backs up the pace. */
+    /** Returns the project's record. If that is missing or damaged, the progress file still has the pace. */
     public ProjectRecord record() {
-        var record = ProjectRecord.in(sources).orElseGet(Progress.of(repository)::earlierRecord);
+        var record = ProjectRecord.in(sources).orElse(ProjectRecord.NONE);
         var hasLostPace = record.pace() == null && !ProjectRecord.isIntactIn(sources);
-        return hasLostPace ? record.withPace(Progress.of(repository).earlierRecord().pace()) : record;
+        return hasLostPace ? record.withPace(Progress.of(repository).pace().orElse(null)) : record;
     }
 
     public synchronized void save(ProjectRecord record) throws IOException {
         record.writeTo(sources);
-        Progress.of(repository).recordMoved(record.pace());
+        Progress.of(repository).paceChosen(record.pace());
         Progress.of(repository).noteRecord(record);
     }
 
@@ -122,7 +122,7 @@ public final class OwnBrokerProject {
         return ProjectRecord.in(sources).isEmpty() && isEmpty();
     }
 
-    /** In a new clone, a project that has lost its record can look just like one from before release 11. */
+    /** In a new clone, a project that has lost its record can look just like one that never had any. */
     public Optional<String> remarkOnNoRecord() {
         var isUnexplained = ProjectRecord.in(sources).isEmpty() && record().equals(ProjectRecord.NONE) && !isEmpty();
         return isUnexplained ? Optional.of("Your project has no position.yaml. To go on task by task: "
@@ -134,7 +134,7 @@ public final class OwnBrokerProject {
         try {
             var files = new TreeMap<>(OwnBrokerSource.read(sources, SourceLimits::isSmallEnough).files());
             var record = record();
-            var isBound = record.bindsStep() && ProjectRecord.isIntactIn(sources);      // what release 10 kept is only a hint
+            var isBound = record.bindsStep() && ProjectRecord.isIntactIn(sources);
             if (last == null || !last.files().equals(files) || !last.record().equals(record) || last.isBound() != isBound) {
                 if (excessIn(sources).isPresent()) {
                     files.keySet().removeIf(path -> excessIn(sources.resolve(path)).isPresent());

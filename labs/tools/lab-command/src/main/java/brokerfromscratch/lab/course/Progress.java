@@ -5,12 +5,11 @@ import brokerfromscratch.lab.RecordFile;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.project.Earned;
-import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.ProjectRecord;
-import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.steps.LabFile;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -58,15 +57,13 @@ public final class Progress {
         public String route;
         @JsonInclude(JsonInclude.Include.NON_NULL)
         public String pace;
-        @JsonInclude(JsonInclude.Include.NON_NULL)
-        public Stop givenUpTo;                              // only release 10 writes this and piecesRelease
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         public Set<String> finales = new TreeSet<>();       // the routes whose finale is passed
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonDeserialize(as = TreeSet.class)
         public Set<String> incidents = new TreeSet<>();     // those that were repaired
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        public int piecesRelease;
+        public int convertedFor;                            // the release for which EarlierProgress has run
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         public boolean hasSeenRecord;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -76,6 +73,9 @@ public final class Progress {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonDeserialize(as = TreeMap.class)
         public Map<String, TaskRecord> tasks = new TreeMap<>();     // of labs 31 to 38, by id
+        @JsonAnySetter
+        @JsonAnyGetter
+        public Map<String, Object> unknown = new TreeMap<>();       // the fields of another release
     }
 
     private Progress(Repository repository, boolean readOnly) {
@@ -125,26 +125,13 @@ public final class Progress {
         change(place -> place.route = name);
     }
 
-    public void paceChosen(Pace pace) {
-        change(place -> place.pace = pace.word());
+    /** Saves the pace here, too, because it must outlast a reset of the project. */
+    public void paceChosen(Pace paceOrNull) {
+        change(place -> place.pace = paceOrNull == null ? null : paceOrNull.word());
     }
 
-    /** Returns what stands in for the record of labs 31 to 38 while their project has none. Release 10 kept all of it here. */
-    public ProjectRecord earlierRecord() {
-        var saved = read();
-        var given = new TreeMap<String, Given>();
-        saved.tasks.forEach((id, task) -> given.compute(id, (any, none) -> task.savedIn() == null ? task.given() : null));
-        return new ProjectRecord(saved.piecesRelease, Pace.of(saved.pace).orElse(null), saved.givenUpTo, given, Earned.NOTHING);
-    }
-
-    /** Forgets all of that but the pace, which must outlast a reset of the project. */
-    void recordMoved(Pace paceOrNull) {
-        change(place -> {
-            place.pace = paceOrNull == null ? null : paceOrNull.word();
-            place.givenUpTo = null;
-            place.piecesRelease = 0;
-            place.tasks.replaceAll((id, task) -> task.withoutGiven());
-        });
+    Optional<Pace> pace() {
+        return Pace.of(read().pace);
     }
 
     /** Returns true if the small broker was going task by task when its record was last seen. */
@@ -210,7 +197,8 @@ public final class Progress {
         if (replace && lab.lab().equals(String.valueOf(OwnBrokerSource.FIRST_LAB))) {
             change(place -> {                               // these describe the files, which come with the first lab
                 place.tasks = saved.tasks;
-                place.givenUpTo = saved.givenUpTo;
+                place.convertedFor = saved.convertedFor;
+                place.unknown = saved.unknown;
                 place.carried = saved.carried;
                 place.hasSeenRecord = saved.hasSeenRecord;
             });
@@ -224,7 +212,6 @@ public final class Progress {
                 place.route = place.route == null ? saved.route : place.route;
                 place.pace = place.pace == null ? saved.pace : place.pace;
                 place.finales.addAll(saved.finales);
-                place.piecesRelease = replace && lab.lab().matches("3[1-8]") ? saved.piecesRelease : place.piecesRelease;
             });
         }
     }
@@ -268,7 +255,6 @@ public final class Progress {
         change(place -> {
             place.tasks.keySet().removeIf(id -> id.startsWith(lab + "-"));
             if (lab.equals(String.valueOf(OwnBrokerSource.FIRST_LAB))) {
-                place.givenUpTo = null;
                 place.carried.clear();
                 place.hasSeenRecord = false;
             }
@@ -337,7 +323,7 @@ public final class Progress {
         change(place -> change.accept(place.labs.computeIfAbsent(lab, this::none)));
     }
 
-    private void change(Consumer<Saved> change) {
+    void change(Consumer<Saved> change) {
         synchronized (Progress.class) {                     // lab watch saves from two threads
             var place = read();
             change.accept(place);
@@ -353,7 +339,7 @@ public final class Progress {
         }
     }
 
-    private Saved read() {
+    Saved read() {
         if (!Files.exists(file)) {
             return new Saved();
         }
@@ -371,8 +357,6 @@ public final class Progress {
     private static Saved withoutUnknown(Saved place) {
         place.labs.values().removeIf(Objects::isNull);
         place.tasks.values().removeIf(Objects::isNull);
-        place.givenUpTo = place.givenUpTo != null && String.valueOf(place.givenUpTo.lab()).matches("3[1-8]") ? place.givenUpTo
-            : null;
         place.current = place.current != null && place.labs.containsKey(place.current) ? place.current : null;
         return place;
     }

@@ -96,7 +96,8 @@ public final class JShellCommand implements Callable<Integer> {
             var options = options(classPath, startup(repository, programs, work));
             choice.sources().ifPresent(sources -> options.addAll(
                 List.of("-R-Dlab.own.sources=" + sources.folder(), "-R-Dlab.own.checksum=" + sources.checksum())));
-            options.addAll(List.of("-R-Dlab.own.classpath=" + choice.compile(work), "-R-Dlab.own.brokers=" + choice.nodes(),
+            var program = choice.compile(work, Terminal.ofThisProcess());
+            options.addAll(List.of("-R-Dlab.own.classpath=" + program, "-R-Dlab.own.brokers=" + choice.nodes(),
                 "-R-Dlab.own.lab=" + choice.lab().lab(), "-R-Dlab.own.early=" + choice.replicatesWithoutRepair()));
             Terminal.ofThisProcess().say("Starting %s, with empty data.", choice.inWords());
             return open(repository, options);

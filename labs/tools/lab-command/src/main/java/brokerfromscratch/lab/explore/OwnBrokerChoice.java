@@ -3,12 +3,16 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.CompiledSources;
 import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Layers;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.sites.ControlPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +24,8 @@ import java.util.stream.Stream;
 /**
  * The small broker that {@code lab run NN} or {@code lab jshell NN} starts.
  *
- * @param isFinished true for our code as it is after the lab, false for the learner's project as it is now
+ * @param isFinished true for our code as it is after the lab, false for the learner's project as it is now. If that has
+ *                   tasks that they haven't begun, a copy with our answers to those runs
  */
 record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinished, int nodes) {
     private static final int FIRST_LAB_WITH_THREE = 36;
@@ -37,8 +42,28 @@ record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinish
     }
 
     /** Compiles the program below a folder that no other command uses, and returns its class path. */
-    String compile(Path work) throws IOException {
-        var sources = isFinished ? lab.oursAfter().writeTo(work.resolve("sources")) : lab.sourceRoot();
+    String compile(Path work, Terminal terminal) throws IOException {
+        if (isFinished) {
+            return compile(lab.oursAfter().writeTo(work.resolve("sources")), work);
+        }
+        var project = lab.shared().read();
+        var open = project.tasks().stream().filter(task -> project.state(task) == TaskState.OPEN && !project.hasWorkIn(task))
+            .toList();
+        if (open.isEmpty() || !project.syntaxErrors().isEmpty()) {
+            return compile(lab.sourceRoot(), work);
+        }
+        try {
+            var classPath = compile(Folders.fill(work.resolve("sources"), project.withOursOnSameLines(open)), work);
+            terminal.say("Our answers stand in for your open tasks: %s.",
+                open.stream().map(task -> task.task().method()).collect(Collectors.joining(", ")));
+            return classPath;
+        } catch (LabException _) {
+            // An error must name the learner's own file. If they have only changed what our answers need, their stubs run.
+            return compile(lab.sourceRoot(), work);
+        }
+    }
+
+    private String compile(Path sources, Path work) {
         return ChildProcess.joined(Layers.compileOwnBroker(repository, sources, work.resolve("classes")));
     }
 

@@ -67,7 +67,7 @@ final class OwnBrokerRun implements LiveNode.Watcher {
     }
 
     private ClusterPlan plan(int port) throws IOException {
-        var classPath = choice.compile(folder.resolve("lab-run-program"));
+        var classPath = choice.compile(folder.resolve("lab-run-program"), terminal);
         var ports = choice.nodes() > 1 ? BrokerCluster.ports(port) : port == 0 ? Ports.take(1) : List.of(port);
         return LiveNode.plan(choice.nodes(), file -> Processes.java("-cp", classPath, LiveNode.MAIN_CLASS, file.toString()), this)
             .in(folder).at(ports);

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.ChallengeRun;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
@@ -96,6 +97,10 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = RulesRun.OPTION, description = "Labs 31 to 38: run the quick tests of the lab, or of one step's tasks.")
     private boolean rules;
 
+    @Option(names = ChallengeRun.OPTION, description = "Labs 31 to 38: judge the chapter's first challenge, instead of the lab. "
+        + "It's optional, and its result isn't saved.")
+    private boolean challenge;
+
     @Option(names = "--sources", paramLabel = "DIR", hidden = true, description = "For authors: check these sources instead.")
     private Path sources;
 
@@ -103,6 +108,9 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
+        if (challenge) {
+            return judgeChallenge(repository, terminal);
+        }
         if (rules) {
             return testRules(repository, terminal);
         }
@@ -210,6 +218,16 @@ public final class CheckCommand implements Callable<Integer> {
             sayDifferences(lab, Occasion.Kind.FAILED_CHECK, "", () -> WithOurAnswers.UNKNOWN, terminal);
         }
         return exitCode;
+    }
+
+    private int judgeChallenge(Repository repository, Terminal terminal) {
+        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+        var hasMore = step != null || rules || exam || mine || seed != null || schedule != null;
+        if (hasMore || !(lab instanceof OwnBrokerLab)) {
+            throw new WrongUse("--challenge is for a whole lab from 31 to 38: `./lab check 34 --challenge`. "
+                + "You can add --command and --all");
+        }
+        return new ChallengeRun(jobFor(lab), lab.home()).run(repository, terminal);
     }
 
     private int testRules(Repository repository, Terminal terminal) throws IOException {

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.check.ChallengeRun;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
@@ -98,6 +99,9 @@ final class ProgressUpdate {
             context.terminal().say("The lab is done. %s", ending);
         } else if (report.isAllGreen() && !isFinished(lab)) {
             context.terminal().say("%s%n%s", TaskRoute.notDoneYet(lab.lab()), ending);
+        }
+        if (isGreen && report.isAllGreen() && isFinished(lab) && lab instanceof OwnBrokerLab) {
+            context.terminal().say("%s", ChallengeRun.offerAfter(lab.lab()));
         }
     }
 

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.check.ChallengeRun;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
@@ -154,6 +155,9 @@ final class StepView implements WatchView {
             .toList());
         if (!solved().isEmpty()) {
             offers.add("Press a for our answer and our reasoning.");
+        }
+        if (isLabGreen && isFinished() && lab instanceof OwnBrokerLab) {
+            offers.add(ChallengeRun.offerAfter(lab.lab()));
         }
         if (isLabGreen) {
             offers.add(isFinished() ? NextStep.of(context).offerAfter(lab.lab()) : TaskRoute.notDoneYet(lab.lab()));

@@ -146,7 +146,7 @@ record Correction(LabWords typed, LearnerContext context) {
             return Stream.of("It has no task. To begin at that step" + MAY_REPLACE + ": "
                 + OwnBrokerProject.restoring(step, context.hasPace(Pace.TASKS)));
         }
-        return tasks.stream().flatMap(task -> offer("For its task " + Verdict.titleOf(task), names().of(task)));
+        return tasks.stream().flatMap(task -> offer("For its task " + Verdict.titleOf(task), task.task().typed()));
     }
 
     /** Offers nothing if the reader has typed just that. */

@@ -49,7 +49,7 @@ public record Piece(int lab, int step, int number, String name, String file, int
         var isOwn = solved.equals(task);
         return new Piece(lab, step, number, name, file, from, removed,
             changed.code().subList(from, from + added.size() + (isOwn ? growth : 0)), runs, changed,
-            isOwn ? new Task(task.signature(), body, task.alternative(), task.test()) : task);
+            isOwn ? task.withBody(body) : task);
     }
 
     /** Returns the file without this change. */

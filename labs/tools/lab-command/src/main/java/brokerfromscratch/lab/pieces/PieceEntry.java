@@ -27,11 +27,15 @@ import org.yaml.snakeyaml.error.YAMLException;
  *   <li>{@code runs}: true if the program must compile here, because the reader runs it. The last piece of a step always must.
  *   <li>{@code task}: true if the reader writes this method. {@code test} is then the class of its quick tests, which the stub
  *       names, and {@code alternative} the body of a different correct answer.
+ *   <li>{@code points}: false for a task that hand-ins and marks leave out. Give it to a task that was given code in an earlier
+ *       release, so that no class's marks or maxima change.
+ *   <li>{@code typed}: the task's name in commands, if its method is called like a lab or like another task.
  * </ul>
  */
 record PieceEntry(int lab, int step, int number, boolean endsStep, Map<String, Object> fields) {
     private static final List<String> FIELDS =
-        List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs", "task", "alternative", "test");
+        List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs", "task", "alternative", "test", "points",
+            "typed");
 
     static List<PieceEntry> readAll(Path yaml) throws IOException {
         var lab = Integer.parseInt(yaml.getFileName().toString().replace(".yaml", ""));
@@ -81,10 +85,14 @@ record PieceEntry(int lab, int step, int number, boolean endsStep, Map<String, O
             var added = after.code().subList(range.start() + kept, range.end());
             return new Piece(lab, step, number, text("name"), file(), range.start() + kept, removed.subList(kept, removed.size()),
                 added, endsStep || Boolean.parseBoolean(text("runs")), after,
-                Boolean.parseBoolean(text("task")) ? Task.of(added, text("alternative"), text("test")) : null);
+                Boolean.parseBoolean(text("task")) ? taskOf(added) : null);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("pieces/%d.yaml, piece %s: %s".formatted(lab, text("name"), e.getMessage()), e);
         }
+    }
+
+    private Task taskOf(List<String> added) {
+        return Task.of(added, text("alternative"), text("test"), text("typed"), !text("points").equals("false"));
     }
 
     private LineRange rangeIn(List<String> code) {

@@ -10,8 +10,11 @@ import java.util.stream.Stream;
  * @param signature   up to the opening brace
  * @param alternative another correct body, which proves that the rest of the program doesn't depend on ours
  * @param test        the simple name of the class with its quick tests
+ * @param typed       what the reader types for this task in a command, as in {@code lab start validate}
+ * @param earnsPoints false if hand-ins and marks leave this task out
  */
-public record Task(List<String> signature, List<String> body, List<String> alternative, String test) {
+public record Task(List<String> signature, List<String> body, List<String> alternative, String test, String typed,
+        boolean earnsPoints) {
     /** The start of the message that a stub throws. The method's name follows. */
     public static final String YOUR_TURN = "Your turn: ";
 
@@ -21,8 +24,13 @@ public record Task(List<String> signature, List<String> body, List<String> alter
     private static final int BODY_INDENT = 8;
     private static final String END = "    }";
 
-    /** @param added the lines of a piece, which must be one method with its comment */
-    static Task of(List<String> added, String alternative, String test) {
+    /**
+     * Makes the task of a piece.
+     *
+     * @param added the piece's lines, which must be one method with its comment
+     * @param typed empty for the method's name
+     */
+    static Task of(List<String> added, String alternative, String test, String typed, boolean earnsPoints) {
         var method = String.join("\n", added).stripTrailing().lines().dropWhile(line -> line.matches("\\s*([/*@].*)?")).toList();
         var bodyStart = 1 + (int) method.stream().takeWhile(line -> !line.endsWith("{")).count();
         if (method.indexOf(END) != method.size() - 1 || bodyStart >= method.size() || !method.get(0).matches("[^=]+\\(.*")) {
@@ -34,7 +42,12 @@ public record Task(List<String> signature, List<String> body, List<String> alter
         if (test.isBlank()) {
             throw new IllegalArgumentException("a task needs the class of its quick tests, in `test`");
         }
-        return new Task(method.subList(0, bodyStart), method.subList(bodyStart, method.size() - 1), bodyOf(alternative), test);
+        return new Task(method.subList(0, bodyStart), method.subList(bodyStart, method.size() - 1), bodyOf(alternative), test,
+            typed.isEmpty() ? nameIn(method) : typed, earnsPoints);
+    }
+
+    Task withBody(List<String> other) {
+        return new Task(signature, other, alternative, test, typed, earnsPoints);
     }
 
     /** Indents some statements as the body of a method. */
@@ -44,7 +57,11 @@ public record Task(List<String> signature, List<String> body, List<String> alter
 
     /** Returns the method's name. */
     public String method() {
-        return signature.get(0).replaceFirst(".*?(\\w+)\\(.*", "$1");
+        return nameIn(signature);
+    }
+
+    private static String nameIn(List<String> method) {
+        return method.getFirst().replaceFirst(".*?(\\w+)\\(.*", "$1");
     }
 
     /** Returns the body that the reader starts with. An IDE lists its comment, and can't find the test in any other way. */

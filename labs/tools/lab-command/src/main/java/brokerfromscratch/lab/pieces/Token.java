@@ -30,6 +30,11 @@ public record Token(String text, int start) {
         return start + text.length();
     }
 
+    /** Returns true for Javadoc, whether in HTML or in Markdown. */
+    public boolean isDocComment() {
+        return text.startsWith("///") || text.startsWith("/**");
+    }
+
     public boolean isComment() {
         return text.startsWith("//") || text.startsWith("/*");
     }

@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 /** Collects replacements in the text of a reader's file. Our lines get the file's indentation, and their imports. */
 final class FileEdit {
     private static final Pattern FIRST_INDENT = Pattern.compile("(?m)^([ \\t]+)[^\\s*]");
+    private static final Pattern BLANK_LINE = Pattern.compile("\\A\n\\h*(?=\n)");
+    private static final Pattern LEADING_JAVADOC = Pattern.compile("(?s)\\A(\\s*)/\\*\\*.*?\\*/\\s*");
     private static final Pattern OUR_INDENT = Pattern.compile("(?:(?<=\n)|\\G(?!\\A)) {4}");
 
     private record Replacement(int start, int end, String text) {}
@@ -24,11 +26,15 @@ final class FileEdit {
             .filter(blanks -> blanks.matches("\t| {2,4}")).findFirst().orElse("    ");
     }
 
-    /** Replaces a range with our text. Some of the reader's comments stay above it. */
-    void replace(int start, int end, List<Token> comments, String ours) {
-        var text = new StringBuilder();
+    /** Replaces a range with our text. Some of the reader's comments stay directly above it, below any blank line. */
+    void replace(int start, int end, List<Token> comments, String given) {
+        // A declaration has only one doc comment, so the reader's takes the place of ours.
+        var ours = comments.stream().anyMatch(Token::isDocComment) ? LEADING_JAVADOC.matcher(given).replaceFirst("$1") : given;
+        var beginsWithBlankLine = BLANK_LINE.matcher(ours.isEmpty() ? file.source().substring(start, end) : ours).lookingAt();
+        var movesBlankLine = beginsWithBlankLine && !comments.isEmpty();
+        var text = new StringBuilder(movesBlankLine ? "\n" : "");
         comments.forEach(comment -> text.append('\n').append(indentAt(comment)).append(comment.text()));
-        text.append(OUR_INDENT.matcher(ours).replaceAll(indent));
+        text.append(OUR_INDENT.matcher(movesBlankLine ? BLANK_LINE.matcher(ours).replaceFirst("") : ours).replaceAll(indent));
         if (!file.source().substring(start, end).contentEquals(text)) {
             replacements.add(new Replacement(start, end, text.toString()));
         }

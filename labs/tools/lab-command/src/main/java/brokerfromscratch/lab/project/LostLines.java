@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.project;
 
-import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Token;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,9 +16,9 @@ final class LostLines {
     private final Set<Part> skipped;
     private final Set<Place> lost = new TreeSet<>(Comparator.comparing(Place::path).thenComparing(Place::line));
 
-    private LostLines(ReaderProject project, Map<String, String> files, List<Piece> skippedTasks) {
+    private LostLines(ReaderProject project, Map<String, String> files, Set<Part> skipped) {
         this.project = project;
-        skipped = skippedTasks.stream().flatMap(task -> project.method(task).stream()).collect(Collectors.toSet());
+        this.skipped = skipped;
         var changed = new TreeMap<>(project.files());
         changed.entrySet().removeAll(files.entrySet());
         var results = new TreeMap<>(files);
@@ -36,14 +35,15 @@ final class LostLines {
         }
     }
 
-    /** @param skippedTasks those whose answer is reported as a whole */
-    static List<Place> in(ReaderProject project, Map<String, String> files, List<Piece> skippedTasks) {
-        return List.copyOf(new LostLines(project, files, skippedTasks).lost);
+    /** @param skipped the members that are reported as a whole, or not lost for good */
+    static List<Place> in(ReaderProject project, Map<String, String> files, Set<Part> skipped) {
+        return List.copyOf(new LostLines(project, files, skipped).lost);
     }
 
     /** Returns all lines that the reader has written, apart from their answers. */
     static List<Place> ofAll(ReaderProject project) {
-        return in(project, Map.of(), project.tasks());
+        var answers = project.tasks().stream().flatMap(task -> project.method(task).stream()).collect(Collectors.toSet());
+        return in(project, Map.of(), answers);
     }
 
     /** Both {@code given} and {@code result} may be null. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -254,8 +255,12 @@ public final class Move {
         return renamings;
     }
 
-    /** Returns the reader's lines that the files lack, apart from whole answers. */
+    /** Returns the reader's lines that the files lack, apart from whole answers and the helpers that return with them. */
     public List<Place> lost() {
-        return LostLines.in(named, files, named.tasks().stream().filter(task -> named.hasWorkIn(task) && !keeps(task)).toList());
+        var gone = named.tasks().stream().filter(task -> named.hasWorkIn(task) && !keeps(task)).toList();
+        var answers = gone.stream().flatMap(task -> named.method(task).stream());
+        var returning = gone.stream().filter(task -> !plan.target().includes(task))
+            .flatMap(task -> named.neededBy(task).stream()).map(OwnMember::part);
+        return LostLines.in(named, files, Stream.concat(answers, returning).collect(Collectors.toSet()));
     }
 }

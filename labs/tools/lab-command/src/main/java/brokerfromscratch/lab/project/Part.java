@@ -174,6 +174,14 @@ final class Part {
         return Set.copyOf(Token.wordsOf(tokens));
     }
 
+    List<String> wordsInOrder() {
+        return Token.wordsOf(tokens);
+    }
+
+    boolean isPrivate() {
+        return wordsInOrder().stream().takeWhile(word -> !word.equals(name())).anyMatch("private"::equals);
+    }
+
     Token firstCode() {
         return statements().get(0).firstCode();
     }
@@ -190,6 +198,17 @@ final class Part {
     /** Returns this part as it was typed, with the blanks before it. */
     String text() {
         return source.substring(start(), end());
+    }
+
+    /** Returns this part without its comments and line breaks. */
+    String onOneLine() {
+        var line = new StringBuilder();
+        var end = tokens.getFirst().start();
+        for (var token : tokens.stream().filter(each -> !each.isComment()).toList()) {
+            line.append(token.start() > end ? " " : "").append(token.text());
+            end = token.end();
+        }
+        return line.toString();
     }
 
     String source() {

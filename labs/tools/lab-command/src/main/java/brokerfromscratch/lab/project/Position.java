@@ -54,7 +54,7 @@ public final class Position {
             stop -> pieces.keySet().stream().map(path -> phrasesOf(path, countAt(path, stop))).toList());
         step = isBound ? recorded.orElse(stepOfCode) : stepOfCode;
         isRecorded = step.equals(record.step());
-        var newer = ours.changes().after(Math.max(record.release(), ProjectRecord.FIRST_RELEASE));
+        var newer = ours.changes().after(record.release());
         for (var path : pieces.keySet()) {
             var isStillToType = !isRecorded && !files.containsKey(path);
             applied.put(path, isStillToType ? 0 : countIn(path, newer));

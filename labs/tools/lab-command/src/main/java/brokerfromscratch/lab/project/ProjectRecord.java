@@ -26,9 +26,6 @@ public record ProjectRecord(int release, Pace pace, Stop step, Map<String, Given
     public static final String PATH = JavaFile.PACKAGE + "/position.yaml";
     public static final ProjectRecord NONE = ofTasks(Map.of());
 
-    /** The first release that wrote this file. */
-    static final int FIRST_RELEASE = 11;
-
     /** Returns what a hand-in file says if its sources have no record. */
     public static ProjectRecord ofTasks(Map<String, Given> given) {
         return new ProjectRecord(0, null, null, given, Earned.NOTHING);

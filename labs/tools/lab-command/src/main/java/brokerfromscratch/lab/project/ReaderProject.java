@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.project;
 
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.ParsedFile;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Token;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** A reader's small broker: where it is, and which of its code they have written. */
@@ -127,9 +129,9 @@ public final class ReaderProject {
         return !LostLines.ofAll(this).isEmpty();
     }
 
-    /** Returns true if the project may have code from a release that didn't record what it gave. */
-    public boolean isFromBeforeRecords() {
-        return record.release() < ProjectRecord.FIRST_RELEASE;
+    /** Returns true if no record says which release gave the project its code. */
+    public boolean isFromUnknownRelease() {
+        return record.release() == ChangedPieces.UNKNOWN_RELEASE;
     }
 
     boolean isFromEarlierRelease() {
@@ -138,7 +140,7 @@ public final class ReaderProject {
 
     /** Returns the paths of the files that lack something which has changed in our code since the project's release. */
     public List<String> outdated() {
-        var changed = ours.changes().after(record.release());
+        var changed = ours.changes().possiblyAfter(record.release());
         return ours.pieces().all().stream().filter(piece -> changed.contains(piece.id()) && position.has(piece))
             .filter(piece -> parts.containsKey(piece.path())).filter(piece -> !piece.isTask() || state(piece) == TaskState.OURS)
             .filter(this::isMissing).map(Piece::path).distinct().toList();
@@ -226,7 +228,16 @@ public final class ReaderProject {
 
     /** Returns a hash of an answer and the reader's members that it needs. Layout and comments don't change it. */
     public String checksum(Piece task) {
-        var helpers = neededBy(task).stream()
+        return checksum(task, neededBy(task));
+    }
+
+    /** The same if any word of the code could name any member, as when the verdicts up to release 26 were saved. */
+    public String checksumByWords(Piece task) {
+        return checksum(task, neededBy(task, OwnMember::hasNameAmongWordsOf));
+    }
+
+    private String checksum(Piece task, List<OwnMember> needed) {
+        var helpers = needed.stream()
             .flatMap(each -> Stream.concat(Stream.of(each.part()), each.part().children().stream()))
             .flatMap(part -> Statement.keysOf(part.statements()).stream()).sorted().toList();
         return OurCode.hashOf(method(task).map(Part::bodyKey).orElse("absent") + helpers);
@@ -241,6 +252,18 @@ public final class ReaderProject {
     public Map<String, String> with(Given what, List<Piece> tasks) {
         return new Merge(this, position.programFrom(Stop.BEGINNING), what == Given.STUB ? tasks : List.of(), tasks, Set.of())
             .files();
+    }
+
+    /** Returns the files with our answers in these tasks. Lines keep their numbers, so a stack trace fits the reader's file. */
+    public Map<String, String> withOursOnSameLines(List<Piece> tasks) {
+        var filled = with(with(Given.ANSWER, tasks), record);
+        var texts = new TreeMap<>(filled.files);
+        for (var task : tasks) {
+            var answer = filled.method(task).orElseThrow();
+            var lineBreaks = method(task).orElseThrow().text().replaceAll("[^\n]", "");
+            texts.compute(task.path(), (_, text) -> text.replace(answer.text(), lineBreaks + answer.onOneLine()));
+        }
+        return texts;
     }
 
     // ---- for a merge ----
@@ -267,7 +290,11 @@ public final class ReaderProject {
     }
 
     List<OwnMember> neededBy(Piece task) {
-        return method(task).map(answer -> OwnMember.neededBy(answer, own)).orElse(List.of());
+        return neededBy(task, OwnMember::mayBeUsedBy);
+    }
+
+    private List<OwnMember> neededBy(Piece task, BiPredicate<OwnMember, OwnMember> isUsedBy) {
+        return method(task).map(answer -> new OwnMember(task.path(), "", answer).needs(own, isUsedBy)).orElse(List.of());
     }
 
     /** Returns the members of ours that seem to have another name now, with the renamings that would undo that. */

@@ -3,7 +3,7 @@ package brokerfromscratch.lab.project;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
 
-/** The end of a step in labs 31 to 38. Step 0 is the beginning of the lab. Progress files of release 10 have its components. */
+/** The end of a step in labs 31 to 38. Step 0 is the beginning of the lab. */
 public record Stop(int lab, int step) {
     /** Where an empty project is. */
     public static final Stop BEGINNING = new Stop(OwnBrokerSource.FIRST_LAB, 0);

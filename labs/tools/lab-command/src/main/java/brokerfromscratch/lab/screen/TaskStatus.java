@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.screen;
 
+import brokerfromscratch.lab.check.ChallengeRun;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.screen.Findings.Stage;
@@ -100,6 +101,9 @@ public record TaskStatus(Findings found) {
             found.outlook().example().ifPresent(offers::add);
             if (isLabGreen() && !found.outlook().isLabFinished() && way() == Way.OPEN) {    // otherwise, the advice says so
                 offers.add(TaskRoute.notDoneYet(found.assignment().lab().lab()));
+            }
+            if (isLabGreen() && found.outlook().isLabFinished()) {
+                offers.add(ChallengeRun.offerAfter(found.assignment().lab().lab()));
             }
             wayOn().ifPresent(offers::add);
         }

@@ -64,6 +64,6 @@ record CatchUp(LearnerContext context, Piece task) {
     }
 
     private String name() {
-        return new TaskNames(context.course().ownBroker().pieces().tasks()).of(task);
+        return task.task().typed();
     }
 }

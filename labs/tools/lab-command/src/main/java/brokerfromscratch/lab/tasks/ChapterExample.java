@@ -5,7 +5,7 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.project.Stop;
 import java.util.Optional;
 
-/** Sends the learner to the example that follows their step's tasks, because the next step's stub can stop their broker. */
+/** Sends the learner to the example that follows their step's tasks, in which they see their own answers at work. */
 public record ChapterExample(LearnerContext context, Stop step) {
     /** Returns nothing if the step has no task, or no example after it. */
     public Optional<String> inWords() {

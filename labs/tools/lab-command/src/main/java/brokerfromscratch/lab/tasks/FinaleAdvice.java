@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.tasks;
 
-import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Milestones;
@@ -20,7 +19,7 @@ public record FinaleAdvice(LearnerContext context, Route route) {
         var ofRoute = context.course().route(context.progress()).filter(Route::isFromScratch)
             .map(route -> new FinaleAdvice(context, route).lines()).orElse(List.of());
         var lines = new ArrayList<>(List.of(
-            "The rest of chapter 38 compares your broker with Kafka: " + LearnerContext.type("book", ExamRun.LAB)));
+            "Compare your broker with Kafka: " + LearnerContext.type("book own-broker-compared")));
         if (isOfProject && ofRoute.stream().noneMatch(line -> line.contains("--publish"))) {
             lines.add(NextStep.wrapped(RouteEnd.OFFER_TO_PUBLISH));
         }

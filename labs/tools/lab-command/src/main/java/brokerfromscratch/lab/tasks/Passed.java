@@ -12,9 +12,6 @@ import brokerfromscratch.lab.project.Stop;
 import brokerfromscratch.lab.project.TaskState;
 import brokerfromscratch.lab.rules.RulesReport;
 import brokerfromscratch.lab.rules.Verdict;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,7 +42,7 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
         if (project.state(task) == TaskState.OPEN) {
             return false;
         }
-        return hasPassed(task) || wasGreen(task) || hasPassedInRelease10(task) || wasSettledInRelease10(task);
+        return hasPassed(task) || wasGreen(task);
     }
 
     /** The same as {@link #isSettled}, but the answer may have been edited since. */
@@ -60,29 +57,6 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
         return checksum.equals(progress.task(task).green()) || earned().has(task, Earned.Kind.GREEN, checksum);
     }
 
-    /** That release saved a hash of the task's whole file. Its tests were weaker, so {@code lab start} runs today's. */
-    boolean hasPassedInRelease10(Piece task) {
-        var saved = progress.task(task).passed();
-        try {
-            return saved != null
-                && saved.equals(Integer.toHexString(Arrays.hashCode(Files.readAllBytes(shared.sources().resolve(task.path())))));
-        } catch (IOException e) {
-            return false;                           // the file is gone, and the answer with it
-        }
-    }
-
-    /** Its other verdicts don't say which code they were about, so they count until there is a newer one. */
-    private boolean wasSettledInRelease10(Piece task) {
-        var saved = progress.task(task);
-        if (saved.green() != null || earned().hasAny(task)) {
-            return false;
-        }
-        if (saved.passed() != null && isLeftBehind(task)) {
-            return true;
-        }
-        return saved.untestedStep() == null && progress.lab(String.valueOf(task.lab())).wasEverGreen(task.step());
-    }
-
     private boolean isLeftBehind(Piece task) {
         return Stop.of(task).comesBefore(project.position().step());
     }
@@ -94,7 +68,7 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
 
     /** Returns the learner's answers that haven't passed, whether they are settled or not. */
     public List<Piece> unproven() {
-        return reached().filter(task -> project.state(task) == TaskState.READERS && !hasPassed(task)).toList();
+        return reached().filter(task -> project.state(task) == TaskState.READERS && isTheirs(task) && !hasPassed(task)).toList();
     }
 
     /** Returns the learner's tasks that haven't passed, and whose method they have renamed or removed. */
@@ -106,10 +80,14 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
         return project.tasks().stream().filter(project.position().step()::includes);
     }
 
-    /** Returns true for a stub, an answer of the learner's, and one that they have removed or renamed. */
+    /**
+     * Returns true for a stub, an answer of the learner's, and one that they have removed or renamed. A task without points is
+     * theirs only if they got its stub. Otherwise, they have merely edited code that we supplied.
+     */
     private boolean isTheirs(Piece task) {
         return switch (project.state(task)) {
-            case OPEN, READERS -> true;
+            case OPEN -> true;
+            case READERS -> task.task().earnsPoints() || project.given(task) == Given.STUB;
             case OURS -> false;
             case ABSENT -> project.given(task) == Given.STUB;
         };
@@ -134,7 +112,7 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
         }
     }
 
-    /** Corrects a record that calls this very answer passed. Release 11 did so for any answer whose step was green. */
+    /** Corrects a record that calls this very answer passed, for example because the tests were weaker then. */
     private Earned afterFailure(Earned earned, Piece task) {
         var checksum = project.checksum(task);
         if (!earned.has(task, Earned.Kind.PASSED, checksum)) {

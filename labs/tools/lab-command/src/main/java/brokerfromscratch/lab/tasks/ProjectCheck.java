@@ -63,7 +63,7 @@ public final class ProjectCheck {
             "Update this clone first. See \"Update to a new version\" in labs/README.md.");
     }
 
-    /** Returns false for a project from before release 11, which never had a record, and at the paces that need none. */
+    /** Returns false for a project that never had a record, and at the paces that need none. */
     public static boolean isRecordLost(LearnerContext context) {
         var shared = context.course().ownBroker();
         if (context.hasPace(Pace.LINES) || context.hasPace(Pace.DESIGN) || shared.isEmpty()) {
@@ -80,13 +80,10 @@ public final class ProjectCheck {
         if (ProjectRecord.in(shared.sources()).isPresent() || context.progress().hasSeenRecord()) {
             return true;
         }
-        if (project.record().step() != null || project.record().release() > 0) {
-            return false;                           // the progress file still has what release 10 kept there
-        }
         if (context.hasPace(Pace.TASKS) && hasHadTasks()) {
             return true;
         }
-        return project.files().values().stream().anyMatch(text -> text.contains(Task.TODO));    // older stubs had no comment
+        return project.files().values().stream().anyMatch(text -> text.contains(Task.TODO));
     }
 
     private boolean hasHadTasks() {

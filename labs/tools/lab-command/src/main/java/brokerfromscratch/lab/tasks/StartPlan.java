@@ -175,9 +175,9 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace, Opti
         return tasks(task -> request.wantsOurAnswers() && !isCurrent(task) && project().hasSyntaxErrorIn(task));
     }
 
-    /** To a merge, the code from before release 11 looks like the learner's edits. */
+    /** If we don't know which release gave the code, a merge takes our old code for the learner's edits. */
     private boolean replacesOnlyOurOldCode(Move move) {
-        return project().isFromBeforeRecords() && !move.undoesRenamings() && move.lost().isEmpty();
+        return project().isFromUnknownRelease() && !move.undoesRenamings() && move.lost().isEmpty();
     }
 
     /** Returns the command that does the same as a refused one, whatever it costs. */

@@ -63,7 +63,7 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
 
     private void requireOurs(Piece task, ReaderProject project) {
         var name = Verdict.titleOf(task);
-        var reset = "To save a copy and begin this task again: " + LearnerContext.type("reset", names().of(task));
+        var reset = "To save a copy and begin this task again: " + LearnerContext.type("reset", task.task().typed());
         if (!project.syntaxErrors().isEmpty() && !project.hasSyntaxErrorIn(task)) {
             throw new LabException(project.syntaxErrors().values().iterator().next().fileAndLine()
                 + " has a syntax error. Nothing has changed. Fix it first");

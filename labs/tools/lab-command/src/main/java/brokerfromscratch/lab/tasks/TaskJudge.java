@@ -63,7 +63,8 @@ public final class TaskJudge {
         this.lab = lab;
         this.project = project;
         this.work = work;
-        tasks = lab.pieces().tasks().stream().filter(task -> task.lab() <= Integer.parseInt(lab.lab())).toList();
+        tasks = lab.pieces().tasks().stream().filter(task -> task.lab() <= Integer.parseInt(lab.lab()))
+            .filter(task -> task.task().earnsPoints()).toList();
     }
 
     /** Runs the code in this sandbox. */
@@ -199,7 +200,7 @@ public final class TaskJudge {
     /** A design of one's own can also continue from our code, or replace it while the record still names a step. */
     private boolean hasOwnDesign() {
         var step = project.position().step();
-        var reached = matching(project.tasks(), step::includes);
+        var reached = matching(project.tasks(), task -> step.includes(task) && task.task().earnsPoints());
         var hasLostAll = reached.size() > 1 && project.syntaxErrors().isEmpty()
             && reached.stream().allMatch(task -> project.state(task) == TaskState.ABSENT);
         var hasLeftOurDesign = step.equals(Stop.BEGINNING) || project.record().pace() == Pace.DESIGN || hasLostAll;

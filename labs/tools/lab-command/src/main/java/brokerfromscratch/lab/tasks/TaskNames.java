@@ -39,11 +39,6 @@ public record TaskNames(List<Piece> tasks) {
         return found.get(0);
     }
 
-    /** Returns the shortest name that fits only this task. */
-    public String of(Piece task) {
-        return matching(task.task().method()).size() == 1 ? task.task().method() : Verdict.titleOf(task);
-    }
-
     public List<Piece> matching(String typed) {
         return tasks.stream().filter(task -> Stream.of(task.id(), task.task().method(), Verdict.titleOf(task))
             .anyMatch(typed::equalsIgnoreCase)).toList();

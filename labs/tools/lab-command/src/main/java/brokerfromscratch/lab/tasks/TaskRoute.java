@@ -6,6 +6,7 @@ import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.course.CarriedProgress;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.EarlierProgress;
 import brokerfromscratch.lab.course.LabStart;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
@@ -61,6 +62,7 @@ public final class TaskRoute {
 
     /** Takes over the project's lab and what was earned with it, because Git may have brought it from another computer. */
     public static void followProject(LearnerContext context) {
+        new EarlierProgress(context).convert();
         var shared = context.course().ownBroker();
         var record = shared.record();
         var isElsewhere = context.progress().current()
@@ -120,13 +122,18 @@ public final class TaskRoute {
             .map(GuidedWay::remarkOnLaterStep);
     }
 
-    /** Returns {@code 2 of 5 tasks}. It counts the learner's own answers that have passed their quick tests. */
+    /**
+     * Returns {@code 2 of 5 tasks}. It counts the learner's own answers that have passed their quick tests. A task without points
+     * is left out if we have supplied its code.
+     */
     public String tally(CourseLab lab) {
         var passed = Passed.of(context);
-        var tasks = shared.pieces().tasks().stream().filter(task -> String.valueOf(task.lab()).equals(lab.lab())).toList();
-        return "%d of %d tasks".formatted(tasks.stream().filter(task -> passed.project().state(task) == TaskState.READERS
-            && passed.project().given(task) != Given.ANSWER)
-            .filter(task -> passed.hasPassed(task) || passed.hasPassedInRelease10(task)).count(), tasks.size());
+        var project = passed.project();
+        var tasks = project.tasks().stream().filter(task -> String.valueOf(task.lab()).equals(lab.lab()))
+            .filter(task -> task.task().earnsPoints() || !project.position().has(task) || project.given(task) == Given.STUB)
+            .toList();
+        return "%d of %d tasks".formatted(tasks.stream().filter(task -> project.state(task) == TaskState.READERS
+            && project.given(task) != Given.ANSWER).filter(passed::hasPassed).count(), tasks.size());
     }
 
     /** Call this after a check, because a green step alone doesn't make its tasks count. */

@@ -114,7 +114,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         var terminal = context.terminal();
         var news = "This release has changed our code in %s. You can go on with the old code. "
             .formatted(names(project.outdated()));
-        if (project.hasCodeBesideAnswers() && !project.isFromBeforeRecords()) {
+        if (project.hasCodeBesideAnswers() && !project.isFromUnknownRelease()) {
             terminal.highlight("%s", Paragraph.indented("", news + "See labs/UPDATING.md for the changes."));
             return;
         }

@@ -131,7 +131,7 @@ class ReportTextTest {
     @Test
     @DisplayName("of a broker that is judged from outside shows which checks of the current step hold")
     void requirementsFromOutside() {
-        var report = new LabReport(LAB, new OutsideRun(List.of(), "", 1, true, true), null,
+        var report = new LabReport(LAB, new OutsideRun(List.of(), "", 1, true, OutsideRun.Scope.WITH_EARLIER_LABS), null,
             List.of(check(1, "one", Status.PASSED, ""),
             check(1, "two", Status.FAILED, ""), check(1, "three", Status.NOT_RUN, "")), 1);
 

@@ -65,7 +65,8 @@ class ProgressTest {
         Files.copy(Path.of("src/test/resources/progress/release-10-tasks.json"), file);
         progress.hintsShown("32", 1, 1);
 
-        assertThat(progress.earlierRecord().given()).isEqualTo(Map.of("31-settings-self", Given.STUB, "31-validate", Given.ANSWER));
+        assertThat(EarlierProgress.recordIn(progress).given())
+            .isEqualTo(Map.of("31-settings-self", Given.STUB, "31-validate", Given.ANSWER));
         assertThat(List.of(1, 2, 3)).map(progress.lab("31")::wasEverGreen).containsExactly(true, true, false);
         assertThat(file).content(StandardCharsets.UTF_8).contains("untestedStep", "2026-12-30-101500");
     }

@@ -52,12 +52,12 @@ class NewcomerTest {
     @Test
     @DisplayName("sees the same minutes in both lists, until they have a slower pace")
     void minutes() throws Exception {
-        assertThat(course.firstScreen()).containsPattern("31 .* 60 min");
-        assertThat(course.overview()).contains("The small broker, task by task").containsPattern("31 own-topics +60 min");
+        assertThat(course.firstScreen()).containsPattern("31 .* 70 min");
+        assertThat(course.overview()).contains("The small broker, task by task").containsPattern("31 own-topics +70 min");
 
         course.say(new StartCommand(), "31");
 
-        assertThat(course.firstScreen()).containsPattern("31 own-topics +180 min");
-        assertThat(course.overview()).containsPattern("31 own-topics +180 min");
+        assertThat(course.firstScreen()).containsPattern("31 own-topics +190 min");
+        assertThat(course.overview()).containsPattern("31 own-topics +190 min");
     }
 }

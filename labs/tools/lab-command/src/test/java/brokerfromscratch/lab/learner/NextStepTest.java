@@ -74,7 +74,7 @@ class NextStepTest implements SaveJudge.Tools {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         a newcomer in another lab   | 03 | lab start --tasks           |    | lab start --tasks
-        mid-task                    | 31 | Settings.self               |    | Settings.self
+        mid-task                    | 31 | Frames.read                 |    | Frames.read
         after the exam              | 38 | lab start 12                | 12 | lab start 12
         a lab followed by a lab     | 12 | lab start 23                | 23 | lab start 23
         a lab followed by a page    | 23 | lab book 19                 |    | lab book 19

@@ -16,9 +16,7 @@ import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
-import brokerfromscratch.lab.project.ProjectRecord;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +86,8 @@ class OwnBrokerTest {
         var course = course(root);
 
         assertThat(course.say(new StartCommand(), "31", "2", "--tasks")).containsPattern("Settings.java:\\d+");
-        assertThat(project()).isEqualTo(OURS.withStubs().programAfter(31, 2));
+        assertThat(project())
+            .isEqualTo(OURS.withBodies(task -> task.step() == 2 ? task.task().stub() : task.task().body()).programAfter(31, 2));
         assertThat(course.progress().lab("31").wasOursTaken()).isFalse();
 
         assertThat(course.say(new StartCommand(), "34", "3", "--tasks")).contains("A copy", "ours    Settings.self", "no task");
@@ -216,10 +215,6 @@ class OwnBrokerTest {
 
         course.say(new SolutionCommand(), "31", "1", "--take");
         assertThat(course.ownBroker().record().release()).isEqualTo(latest);
-
-        Files.delete(course.ownBroker().sources().resolve(ProjectRecord.PATH));
-        course.write(".lab/progress.json", "{ \"piecesRelease\" : 10, \"labs\" : { } }");
-        assertThat(course.ownBroker().record().release()).isEqualTo(10);
     }
 
     @Test

@@ -23,6 +23,7 @@ import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.tasks.NextStep;
 import brokerfromscratch.lab.tasks.Passed;
 import brokerfromscratch.lab.tasks.StartRequest;
+import brokerfromscratch.lab.tasks.TaskRoute;
 import brokerfromscratch.lab.tasks.TaskStart;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -106,7 +107,7 @@ class PaceTest {
     @Test
     @DisplayName("begins with a bare start at a terminal, and is recommended without one")
     void newcomer() throws Exception {
-        assertThat(course.asked("", new StartCommand())).contains("write   Settings.self");
+        assertThat(course.asked("", new StartCommand())).contains("write   Frames.read");
         assertThat(OwnBrokerTest.course(root.resolve("script")).say(new StartCommand())).contains("Lab 02", "start --tasks");
     }
 
@@ -116,17 +117,17 @@ class PaceTest {
         start("--tasks");
         var main = OwnBrokerSource.EMPTY.files();
         Folders.fill(labs.get(0).sourceRoot(), main);
-        assertThatThrownBy(this::start).hasMessageContainingAll("stashed", "start 31 2");
+        assertThatThrownBy(this::start).hasMessageContainingAll("stashed", "start 31 1");
 
         edit("ownbroker/Main.java", "Exception {", "Exception {" + "System.exit(7);\n".repeat(20));
-        assertThatThrownBy(this::start).hasMessageContainingAll("a design of its own", "--pace design", "start 31 2");
-        assertThat(start("31", "2")).contains("System.exit(7);", "write   Settings.self");
+        assertThatThrownBy(this::start).hasMessageContainingAll("a design of its own", "--pace design", "start 31 1");
+        assertThat(start("31", "1")).contains("System.exit(7);", "write   Frames.read");
     }
 
     @Test
     @DisplayName("doesn't undo a save that was made while start ran")
     void savedMeanwhile() throws Exception {
-        start("--tasks");
+        start("self");
         var context = LearnerContext.at(course.repository(), Terminal.into(System.out));
         var running = new TaskStart(context, StartRequest.onward(new Stop(31, 3), false));
         edit("ownbroker/Broker.java", "class Broker {", "class Broker { // saved");
@@ -173,6 +174,7 @@ class PaceTest {
         var stub = labs.get(0).pieces().named(33, "require-next");
         Folders.fill(labs.get(0).sourceRoot(), labs.get(0).pieces()
             .withBodies(task -> task.equals(stub) ? task.task().stub() : task.task().body()).programAfter(33, 3));
+        printed(TaskRoute::followProject);
 
         assertThat(printed(CourseOverview::showBriefly)).contains("task by task", "in step 3");
         assertThat(start()).contains("Sequences.requireNext is not written yet");
@@ -195,7 +197,7 @@ class PaceTest {
         course.write(".lab/progress.json", """
             {"pace": "tasks", "givenUpTo": {"lab": 35, "step": 3}, "piecesRelease": 10}""");
 
-        assertThat(start("36")).contains("kept    ours: 15", "Group.java", "ReadRequests.java", "start 36 2");
+        assertThat(start("36")).contains("kept    ours: 16", "Group.java", "ReadRequests.java", "start 36 2");
         assertThat(start("36", "2")).doesNotContain("replaced", "This release");
         assertThat(course.ownBroker().read().files()).containsEntry("ownbroker/ReadRequests.java",
             labs.get(0).pieces().programAfter(36, 2).get("ownbroker/ReadRequests.java"));

@@ -29,6 +29,7 @@ class StepWordsTest {
         course = OwnBrokerTest.course(root);
         course.write("book/chapters/33-own-disk.adoc", "");
         course.say(new StartCommand(), "--tasks");
+        type("list");
     }
 
     @ParameterizedTest
@@ -56,7 +57,8 @@ class StepWordsTest {
         book 33.1                            | book 33
         reset 31.2                           | reset self
         reset 33 3                           | reset requireNext
-        reset 31.1                           | start 31 1
+        reset 31.1                           | reset read
+        reset 34.3                           | start 34 3
         reset 02.1                           | reset 02 Segment.java
         33.1                                 | start 33 1
         commitEntry                          | start commitEntry
@@ -120,7 +122,7 @@ class StepWordsTest {
         var typed = type(command);
 
         assertThat(typed.exitCode()).isEqualTo(2);
-        assertThat(typed.output()).startsWith("lab: ").containsOnlyOnce("Your next task is Settings.self");
+        assertThat(typed.output()).startsWith("lab: ").containsOnlyOnce("Your next task is Frames.read");
     }
 
     @ParameterizedTest

@@ -97,6 +97,7 @@ class TwoComputersTest {
         course.write(".lab/progress.json", """
             {"tasks": {"31-validate": {"given": "STUB", "untestedStep": 3, "passed": "%x"}}}"""
             .formatted(Arrays.hashCode(Files.readAllBytes(topics))));
+        TaskRoute.followProject(context);
         assertThat(Passed.of(context).pending()).isEmpty();
         start("32");
         assertThat(record).content(UTF_8).contains("31-validate: stub, green");

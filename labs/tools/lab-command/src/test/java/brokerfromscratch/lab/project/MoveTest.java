@@ -300,7 +300,7 @@ class MoveTest {
 
         var move = new Move(project, new Move.Plan(here, List.of(), List.of(), false, false, List.of()), analysis);
 
-        assertThat(project.isFromBeforeRecords()).isFalse();
+        assertThat(project.isFromUnknownRelease()).isFalse();
         assertThat(move.causedError()).isEmpty();
         assertThat(move.files().get("ownbroker/Journal.java")).contains("System.gc();", "refuseIfWrittenAlone(folder);");
     }

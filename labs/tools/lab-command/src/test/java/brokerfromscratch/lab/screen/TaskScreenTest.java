@@ -37,7 +37,7 @@ class TaskScreenTest {
     @Test
     @DisplayName("shows its question and all its requirements, above a verdict for each task of its step")
     void fits() {
-        assertThat(TASKS).hasSize(25);
+        assertThat(TASKS).hasSize(27);
         TASKS.forEach(task -> assertShown(task, Stop.of(task.piece()),
             new Terminal.Said("  read    ./lab book 37, from the beginning", true)));
     }
@@ -55,7 +55,7 @@ class TaskScreenTest {
         var withoutTask = Findings.of(new Findings.Save(1, List.of()),
             new Assignment(COURSE.ownBrokerLab(37).file(), 3, List.of(), Optional.empty()));
 
-        assertThat(words(lines(tested(TASKS.get(0), new Stop(31, 2), Verdict.Kind.OPEN, reading), 24)))
+        assertThat(words(lines(tested(TASKS.get(1), new Stop(31, 2), Verdict.Kind.OPEN, reading), 24)))
             .contains("from the beginning (or press c)");
         assertThat(words(lines(withoutTask, 24))).contains("Press c to read").doesNotContain("Press s");
     }

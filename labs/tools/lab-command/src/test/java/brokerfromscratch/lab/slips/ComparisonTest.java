@@ -38,10 +38,10 @@ class ComparisonTest {
     @ParameterizedTest
     @DisplayName("shows the file, the line and the piece of a slip, with the reader's line above ours")
     @CsvSource(delimiter = '|', textBlock = """
-        Frames | frames        | length > MAX_BYTES         | length >= MAX_BYTES
+        Server | server-serve  | response != null           | response == null
         Frames | write-frame   | out.write(frame);          | out.write(frame)
         Frames | write-frame   | void write(                | void wirte(
-        Frames | frames        | var length =               | var lenght =
+        Server | server-accept | var socket =               | var sokcet =
         Frames | frames        | class Frames               | class Frame
         Server | server-accept | serve(socket, handler)     | serve(listener, handler)
         Server | server        | java.net.InetSocketAddress | other.InetSocketAddress
@@ -56,9 +56,9 @@ class ComparisonTest {
     @Test
     @DisplayName("finds a lost brace where it belongs, and not where javac misses it")
     void brace() throws IOException {
-        var line = edit("Frames", "EOFException();\n        }", "EOFException();");
+        var line = edit("Server", "handler)).start();\n    }", "handler)).start();");
 
-        assertThat(afterFailureOf(31, 1)).contains("Frames.java:" + line, "missing after this line", "ours   }");
+        assertThat(afterFailureOf(31, 1)).contains("Server.java:" + line, "missing after this line", "ours   }");
     }
 
     @Test
@@ -264,7 +264,7 @@ class ComparisonTest {
             + "throw Errors.OFFSET_OUT_OF_RANGE.exception(); } var batches =");
         assertThat(afterFailureOf(33, 1)).contains("tryLock()").doesNotContain("earlier release");
 
-        revised = ChangedPieces.read(MODULE).after(8);
+        revised = ChangedPieces.read(MODULE).possiblyAfter(0);
         assertThat(afterFailureOf(33, 1)).containsOnlyOnce("earlier release").doesNotContain("yours", MATCHES);
 
         edit("Frames", "out.flush();", "");
@@ -277,7 +277,7 @@ class ComparisonTest {
         project = OURS.programAfter(36, 2);
         edit("Election", "checkTimer();", "if (role != Role.LEADER && State.nowMs() > deadlineMs) { "
             + "setVote(term + 1, self); become(Role.CANDIDATE, Cluster.NOBODY); restartTimer(); }");
-        revised = ChangedPieces.read(MODULE).after(9);
+        revised = ChangedPieces.read(MODULE).possiblyAfter(0);
 
         assertThat(afterFailureOf(36, 2)).contains("earlier release").doesNotContain("Role.FOLLOWER");
     }
@@ -287,7 +287,7 @@ class ComparisonTest {
     void listOfChanges() throws IOException {
         var changes = ChangedPieces.read(MODULE);
 
-        assertThat(changes.after(0)).contains("31-validate").isSubsetOf(OURS.all().stream().map(Piece::id).toList());
+        assertThat(changes.possiblyAfter(0)).contains("31-validate").isSubsetOf(OURS.all().stream().map(Piece::id).toList());
         assertThat(changes.after(changes.latest())).isEmpty();
     }
 

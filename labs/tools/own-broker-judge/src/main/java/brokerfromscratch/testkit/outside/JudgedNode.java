@@ -26,8 +26,9 @@ final class JudgedNode extends ProgramNode {
     private static final int CHUNK_BYTES = 8_000;
     private static final int LINES_OF_AN_EXCEPTION = 3;
     private static final String ABOUT_THE_PROBE = " To see whether it listens, the check first connects, and closes that "
-        + "connection without sending anything. Any client may do that. Your read then finds the end of the stream, which in "
-        + "Java is an EOFException. Catch it, close only that socket, and accept the next connection.";
+        + "connection without sending anything. Any client may do that, so close only that socket, and accept the next.";
+    private static final String ABOUT_DAEMONS = " A JVM ends when only daemon threads are left, and every virtual thread is one. "
+        + "So main, or the thread that accepts connections, must be a platform thread that keeps running.";
 
     private final Predicate<BooleanSupplier> becomesTrue;
     private final NodeOutput output;
@@ -107,7 +108,7 @@ final class JudgedNode extends ProgramNode {
         if (process != null && !process.isAlive()) {
             Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive());
             var ending = "Your program has ended with exit code %d, but a broker runs until it is stopped."
-                .formatted(process.exitValue()) + (mayHaveEndedWithConnection(process) ? ABOUT_THE_PROBE : "");
+                .formatted(process.exitValue()) + possibleCauses(process);
             throw new AssertionError(output.openStub().orElse(ending));
         }
         if (printedBytes > MAX_PRINTED_BYTES) {
@@ -115,10 +116,17 @@ final class JudgedNode extends ProgramNode {
         }
     }
 
-    /** True if the program has listened, and has then either returned normally or printed an EOFException last. */
-    private boolean mayHaveEndedWithConnection(Process ended) {
-        return wasProbed && (ended.exitValue() == 0
-            || lastWords(LINES_OF_AN_EXCEPTION).stream().anyMatch(line -> line.contains("EOFException")));
+    /** An exit with code 0 leaves no trace of its cause, so both usual ones are named. An empty {@code main} gets neither. */
+    private String possibleCauses(Process ended) {
+        var lastWords = lastWords(LINES_OF_AN_EXCEPTION);
+        if (wasProbed && lastWords.stream().anyMatch(line -> line.contains("EOFException"))) {
+            return ABOUT_THE_PROBE;
+        }
+        if (ended.exitValue() != 0 || !wasProbed && lastWords.isEmpty()) {
+            return "";
+        }
+        var isJava = System.getProperty(COMMAND) == null;
+        return (isJava ? ABOUT_DAEMONS : "") + (wasProbed ? " Does it end with its first connection?" + ABOUT_THE_PROBE : "");
     }
 
     /** Skips the check if the system does not tell the time. On macOS, Java knows only that of its own process. */

@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.outside;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -28,8 +29,11 @@ public record Needed(ApiKeys api, int lab, int lowest, int highest, List<Integer
         new Needed(ApiKeys.LEAVE_GROUP, 34, 0, 2, List.of()),
         new Needed(ApiKeys.DESCRIBE_QUORUM, 36, 0, 0, List.of(0)));
 
+    /** The request that the challenge of chapter 34 adds. */
+    public static final Needed FOR_CHALLENGE = new Needed(ApiKeys.DELETE_GROUPS, 34, 0, 1, List.of());
+
     public static Needed of(ApiKeys api) {
-        return ALL.stream().filter(each -> each.api == api).findFirst()
+        return Stream.concat(ALL.stream(), Stream.of(FOR_CHALLENGE)).filter(each -> each.api == api).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("the small broker does not need " + api.name));
     }
 

@@ -8,6 +8,7 @@ import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.classroom.platforms.Sender;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.EarlierProgress;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.StarterFiles;
@@ -82,7 +83,8 @@ final class SubmissionReader {
         var notes = new ArrayList<String>();
         var sheet = sheet(clone, notes);
         var progress = progress(clone, notes);
-        var earlier = sheet == CoverSheet.NONE ? progress.earlierRecord() : ProjectRecord.ofTasks(sheet.readTasksGiven(notes));
+        var earlier = sheet == CoverSheet.NONE ? EarlierProgress.recordIn(progress)
+            : ProjectRecord.ofTasks(sheet.readTasksGiven(notes));
         var found = new ArrayList<Submission>();
         for (var project : labFolders()) {
             var lab = labOf(project, clone, sheet, progress);
