@@ -18,11 +18,13 @@ record Sources(Path root, Course course) {
     /** The title of the pages that follow the part on production. They have no lab, so they belong to none of its parts. */
     static final String ENDING = "Your application in production";
     static final Path OUTLINE = Path.of("book", "outline.adoc");
+    static final Path COMPARISON = Path.of("book", "own-broker-compared.adoc");
     static final Path ON_KUBERNETES = Path.of("book", "own-broker-on-kubernetes.adoc");
     static final Path KUBERNETES_LAB = Path.of("book", "chapters", "26-kubernetes.adoc");
     static final Path PRODUCTION_CLUSTER = Path.of("book", "production-cluster.adoc");
-    /** The pages that follow the small broker's last chapter. All but {@link #ON_KUBERNETES} also have a place in volume 2. */
+    /** The pages that follow the small broker's last chapter. Most also have a place in volume 2. */
     static final List<Subject> AFTER_THE_EXAM = List.of(
+        new Subject("beside Kafka", COMPARISON),
         new Subject("stream processing", Path.of("book", "chapters", "12-word-count.adoc")),
         new Subject("windows and joins", Path.of("book", "chapters", "23-tables-and-windows.adoc")),
         new Subject("high availability", Path.of("book", "chapters", "19-high-availability.adoc")),
@@ -34,9 +36,9 @@ record Sources(Path root, Course course) {
     private static final List<String> ENDING_PAGES = List.of("take-it-to-work.adoc", "streams-in-production.adoc");
     /** Background, exercises, help at work, teaching, and then the references. */
     private static final List<String> BACK_PAGES = List.of("when-to-use-kafka.adoc", "why-kafka-is-fast.adoc",
-        "then-and-now.adoc", "word-count-in-three-terminals.adoc", "one-hour-in-jshell.adoc", "connect.adoc", "topic-worksheet.adoc",
-        "errors.adoc", "runbooks.adoc", "learning-with-an-assistant.adoc", "teaching.adoc", "mistakes-and-questions.adoc",
-        "grading.adoc", "jshell.adoc", "protocol.adoc", "further-reading.adoc", "glossary.adoc");
+        "then-and-now.adoc", "word-count-in-three-terminals.adoc", "one-hour-in-jshell.adoc", "connect.adoc",
+        "topic-worksheet.adoc", "errors.adoc", "runbooks.adoc", "learning-with-an-assistant.adoc", "teaching.adoc",
+        "mistakes-and-questions.adoc", "grading.adoc", "jshell.adoc", "protocol.adoc", "further-reading.adoc", "glossary.adoc");
 
     record Subject(String name, Path page) {}
 
@@ -97,19 +99,20 @@ record Sources(Path root, Course course) {
     }
 
     static boolean isInBothVolumes(Path chapter) {
-        return !chapter.equals(ON_KUBERNETES) && AFTER_THE_EXAM.stream().map(Subject::page).anyMatch(chapter::equals);
+        return !List.of(COMPARISON, ON_KUBERNETES).contains(chapter)
+            && AFTER_THE_EXAM.stream().map(Subject::page).anyMatch(chapter::equals);
     }
 
     /** Like {@link #pagesOf}, but the small broker's part also gets the chapters that it shares with volume 2. */
     static Stream<Path> withSharedChapters(Course.Part part) {
-        return pagesOf(part)
+        return pagesOf(part).filter(page -> !page.equals(COMPARISON))
             .flatMap(page -> page.equals(ON_KUBERNETES) ? AFTER_THE_EXAM.stream().map(Subject::page) : Stream.of(page));
     }
 
     /** Returns the pages that a part can have, whether their files exist or not. */
     static Stream<Path> pagesOf(Course.Part part) {
         var chapters = part.chapters().stream().flatMap(Sources::chapterAndLab).flatMap(Sources::withSequel);
-        var last = part.buildsTheSmallBroker() ? Stream.of(ON_KUBERNETES, part.questions(), ProgramFiles.PAGE)
+        var last = part.buildsTheSmallBroker() ? Stream.of(COMPARISON, ON_KUBERNETES, part.questions(), ProgramFiles.PAGE)
             : Stream.of(part.questions());
         return Stream.of(Stream.of(part.opening()), chapters, last).flatMap(pages -> pages);
     }
@@ -175,7 +178,7 @@ record Sources(Path root, Course course) {
         var pages = new ArrayList<>(adocs("book"));
         Stream.of(FIRST_PAGES, ENDING_PAGES, List.of("README.adoc", "outline.adoc", "manuals.adoc")).map(this::existing)
             .forEach(pages::removeAll);
-        pages.removeAll(List.of(ON_KUBERNETES, PRODUCTION_CLUSTER, ProgramFiles.PAGE));
+        pages.removeAll(List.of(COMPARISON, ON_KUBERNETES, PRODUCTION_CLUSTER, ProgramFiles.PAGE));
         pages.sort(Comparator.comparing(page -> BACK_PAGES.indexOf(page.getFileName().toString())));
         return pages;
     }

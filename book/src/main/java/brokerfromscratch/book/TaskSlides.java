@@ -114,7 +114,7 @@ record TaskSlides(Path root, String name) {
             %s--
 
             """.formatted(task.id(), title.substring(0, 1).toLowerCase() + title.substring(1), task.minutes,
-            stub.task().method(), stub.file(), content(task.box, stub), commands(stub), Timing.STEP_MINUTES,
+            stub.task().typed(), stub.file(), content(task.box, stub), commands(stub), Timing.STEP_MINUTES,
             withoutLinks(task.box.hint()));
     }
 

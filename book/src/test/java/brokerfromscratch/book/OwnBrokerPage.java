@@ -18,13 +18,13 @@ final class OwnBrokerPage {
     private final SandboxRepository sandbox;
 
     OwnBrokerPage(Path root, Path page, SandboxRepository sandbox) throws IOException {
-        this.lab = Integer.parseInt(page.getFileName().toString().substring(0, 2));
+        this.lab = ProjectOnPage.labOf(page);
         this.project = ProjectOnPage.read(root, page);
         this.sandbox = sandbox;
     }
 
     static boolean isOne(Path page) {
-        return page.getFileName().toString().matches("3[1-8]-.*");
+        return page.getFileName().toString().matches("3[1-8]-.*") || page.equals(Sources.COMPARISON);
     }
 
     /** Returns what each command of these blocks prints. They are all of one kind. */

@@ -24,8 +24,12 @@ record ProjectOnPage(Path page, int lab, List<String> lines, Pieces pieces) {
 
     /** @param page relative to {@code root} */
     static ProjectOnPage read(Path root, Path page) throws IOException {
-        return new ProjectOnPage(page, Integer.parseInt(page.getFileName().toString().substring(0, 2)),
-            Files.readAllLines(root.resolve(page)), Pieces.read(root.resolve(PieceBlocks.MODULE)));
+        return new ProjectOnPage(page, labOf(page), Files.readAllLines(root.resolve(page)),
+            Pieces.read(root.resolve(PieceBlocks.MODULE)));
+    }
+
+    static int labOf(Path page) {
+        return page.equals(Sources.COMPARISON) ? 38 : Integer.parseInt(page.getFileName().toString().substring(0, 2));
     }
 
     /** Returns a line's index. The reader stops all programs at each step, at each piece, and at both ends of a guided way. */
@@ -36,7 +40,7 @@ record ProjectOnPage(Path page, int lab, List<String> lines, Pieces pieces) {
 
     /** Returns the texts of the files, by path. */
     Map<String, String> at(int line) {
-        if (page.startsWith("slides")) {                // a deck shows only some pieces, so it gets all of its lab
+        if (page.startsWith("slides") || page.equals(Sources.COMPARISON)) {     // these show few pieces, or none
             return pieces.programAfter(lab + 1, 0);
         }
         var isInGuidedWay = lines.stream().limit(line).filter(GUIDED_FENCE::equals).count() % 2 == 1;

@@ -110,9 +110,10 @@ class RoutesTest {
     @DisplayName("have the same order after the exam as volume 1's links to the next page, and as its PDF")
     void volume1(@TempDir Path work) throws IOException {
         var sources = Sources.of(ROOT);
-        var pages = Stream.of("chapters/38-own-failures", "chapters/12-word-count", "chapters/23-tables-and-windows",
-            "chapters/19-high-availability", "own-broker-on-kubernetes", "chapters/26-kubernetes", "production-cluster",
-            "parts/viii-questions").map(name -> "book/" + name + ".adoc").toList();
+        var pages = Stream.of("chapters/38-own-failures", "own-broker-compared", "chapters/12-word-count",
+            "chapters/23-tables-and-windows", "chapters/19-high-availability", "own-broker-on-kubernetes",
+            "chapters/26-kubernetes", "production-cluster", "parts/viii-questions")
+            .map(name -> "book/" + name + ".adoc").toList();
 
         for (int i = 1; i < pages.size(); i++) {
             assertThat(sources.after(Path.of(pages.get(i - 1))).get(0).page()).isEqualTo(Path.of(pages.get(i)));

@@ -44,7 +44,7 @@ class ScratchDaysTest {
     void beginning() {
         var before = SLIDES.stream().takeWhile(slide -> !slide.id().startsWith("task-")).toList();
 
-        assertThat(TEXT.substring(TEXT.indexOf("`./lab "))).startsWith("`./lab start self`");
+        assertThat(TEXT.substring(TEXT.indexOf("`./lab "))).startsWith("`./lab start read`");
         assertThat(before).filteredOn(slide -> slide.work() > 0).map(Slide::source).singleElement().asString()
             .containsSubsequence("#setup", "`./lab watch`", "[.notes]");
     }
@@ -52,14 +52,14 @@ class ScratchDaysTest {
     @Test
     @DisplayName("let a pair that missed a day join at that day's first lab")
     void joining() {
-        assertThat(TEXT).containsSubsequence("task::is-enough", "`./lab start fetchOne`", "task::fetch-one",
+        assertThat(TEXT).containsSubsequence("task::fetch-waits", "`./lab start fetchOne`", "task::fetch-one",
             "task::recent-majority", "`./lab start fits`", "task::fits");
     }
 
     @Test
     @DisplayName("each have a quick hand-in after their last task")
     void handIns() {
-        assertThat(TEXT).containsSubsequence("task::is-enough", "hand-in 33 --tasks", "#join-2", "task::recent-majority",
+        assertThat(TEXT).containsSubsequence("task::fetch-waits", "hand-in 33 --tasks", "#join-2", "task::recent-majority",
             "hand-in 36 --tasks", "#join-3", "task::make-room", "hand-in 38 --tasks");
     }
 

@@ -1,0 +1,36 @@
+title: A broker that survives a kill
+kind: From scratch, day one of three
+minutes: 420
+parts:
+  - title: A first request
+    slides: [common log..partitions, guided setup, 31 socket, guided first-request]
+  - title: Say who you are
+    slides: [31 frames, 31 threads, guided given, 31 failure-settings-self..wrong-settings-self]
+  - title: Create topics
+    slides: [31 failure-validate..moment]
+  - break: 10
+  - title: Records in, records out
+    slides: [32 title, 32 header..wrong-batches-from, 32 failure-may-send, guided gift-may-send, 32 moment]
+  - lunch: 60
+  - title: Survive a power loss
+    slides: [33 title..failure, 33 journal..wrong-intact-entries]
+  - break: 10
+  - title: Store a retry once
+    slides: [33 retry..wrong-require-next]
+  - title: Let a Fetch wait
+    slides: [33 wait..moment]
+  - title: Hand in
+    slides: [guided hand-in-1]
+  - break: 5
+  - title: Kill the leader
+    slides: [guided finale..kafka]
+cuts:
+  - late: 15
+    skip: [33 task-is-enough..wrong-is-enough]
+  - late: 30
+    skip: [33 task-require-next..wrong-require-next, 33 task-is-enough..wrong-is-enough]
+farewell: Thank you
+lessons:
+  - A request is a length and some bytes.
+  - Write a change down before you acknowledge it.
+  - An acknowledged record survives its leader.
