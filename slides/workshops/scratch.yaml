@@ -3,11 +3,10 @@ kind: From scratch, day one of three
 minutes: 420
 parts:
   - title: A first request
-    slides: [common log..partitions, guided setup, 31 socket, guided first-request]
-  - title: Say who you are
-    slides: [31 frames, 31 threads, guided given, 31 failure-settings-self..wrong-settings-self]
-  - title: Create topics
-    slides: [31 failure-validate..moment]
+    slides: [common log..partitions, guided setup, 31 socket, guided first-request, 31 frames, guided given,
+      31 failure-read-frame..wrong-read-frame]
+  - title: Say who you are, and create topics
+    slides: [31 failure-settings-self..failure-validate, guided gift-validate, 31 moment]
   - break: 10
   - title: Records in, records out
     slides: [32 title, 32 header..wrong-batches-from, 32 failure-may-send, guided gift-may-send, 32 moment]
@@ -26,9 +25,9 @@ parts:
     slides: [guided finale..kafka]
 cuts:
   - late: 15
-    skip: [33 task-is-enough..wrong-is-enough]
+    skip: [33 failure-fetch-waits..wrong-fetch-waits]
   - late: 30
-    skip: [33 task-require-next..wrong-require-next, 33 task-is-enough..wrong-is-enough]
+    skip: [33 task-is-enough..wrong-is-enough, 33 failure-fetch-waits..wrong-fetch-waits]
 farewell: Thank you
 lessons:
   - A request is a length and some bytes.
