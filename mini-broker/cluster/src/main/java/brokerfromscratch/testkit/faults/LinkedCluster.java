@@ -11,7 +11,6 @@ import brokerfromscratch.testkit.Cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import minibroker.testing.Fault;
@@ -38,28 +36,26 @@ public final class LinkedCluster implements Cluster, TestCluster {
     public static final Set<ApiKeys> ELECTION = Set.of(ApiKeys.VOTE, ApiKeys.BEGIN_QUORUM_EPOCH);
 
     private static final List<Listener> BETWEEN_BROKERS = List.of(Listener.QUORUM, Listener.BROKERS);
-    private static final Duration ELECTION_POLL = Duration.ofMillis(25);
 
     private final BrokerCluster brokers;
     private final Cuts cuts = new Cuts();
     private final Access access;
     private final ToIntFunction<ApiKeys> highestVersion;
     private final TopicNames topicNames = new TopicNames(this);
-    private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
     private final List<Observer> electionObservers = new CopyOnWriteArrayList<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
     private final Set<Integer> down = ConcurrentHashMap.newKeySet();
     private final Thread atExit = new Thread(this::end, "close a cluster");
-    private final Set<Thread> breakers = new HashSet<>();           // have made faults other than rules; guarded by this
-    private final RunningTests tests = new RunningTests();
+    private final TestBookkeeping tests = new TestBookkeeping(this);
     private volatile boolean isForTests;
     private volatile boolean isClosed;
 
     private LinkedCluster(ClusterPlan plan, int port, boolean isInThisJvm, Access access) {
         this.access = access;
         this.highestVersion = ApiKeys::latestVersion;
-        plan.link(Listener.CLIENTS, id -> new RuleTap(id, rules, observers, access.tls(), isInThisJvm ? null : topicNames))
+        var names = isInThisJvm ? null : topicNames;
+        plan.link(Listener.CLIENTS, id -> new RuleTap(id, tests.rules(), observers, access.tls(), names))
             .withMovingPorts().at(IntStream.rangeClosed(1, plan.size())
                 .flatMap(id -> IntStream.of(0, BrokerCluster.port(port, id))).boxed().toList());
         if (isInThisJvm && plan.size() > 1) {
@@ -75,7 +71,8 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private LinkedCluster(ClusterPlan plan, ToIntFunction<ApiKeys> highestVersion) {
         this.access = Access.open();
         this.highestVersion = highestVersion;
-        brokers = plan.link(Listener.CLIENTS, id -> new RuleTap(id, rules, observers, access.tls(), null)).startWithoutRequests();
+        brokers = plan.link(Listener.CLIENTS, id -> new RuleTap(id, tests.rules(), observers, access.tls(), null))
+            .startWithoutRequests();
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
@@ -240,37 +237,6 @@ public final class LinkedCluster implements Cluster, TestCluster {
     }
 
     @Override
-    public void beginTest() {
-        despiteInterrupt(() -> tests.begin(awaitLogEnds()));
-    }
-
-    private LogEnds awaitLogEnds() {
-        var ends = LogEnds.of(direct());
-        var deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!ends.isComplete() && isRepaired() && deadline - System.nanoTime() > 0) {
-            LockSupport.parkNanos(ELECTION_POLL.toNanos());
-            ends = LogEnds.of(direct());
-        }
-        return ends;
-    }
-
-    /** A test may leave its thread interrupted, as Kafka's InterruptException does. That must not end our own waits. */
-    private static void despiteInterrupt(Runnable work) {
-        var wasInterrupted = Thread.interrupted();
-        try {
-            work.run();
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    private synchronized boolean isRepaired() {
-        return breakers.isEmpty() && !isClosed;
-    }
-
-    @Override
     public void awaitNoLag(String group, Duration timeout) {
         new Waits(direct(), timeout).noLag(group);
     }
@@ -288,13 +254,13 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public synchronized void deny(String acl) {
-        needsRepair();
+        tests.needsRepair();
         access.deny(direct(), acl);
     }
 
     @Override
     public synchronized void changePassword(String user, String password) {
-        needsRepair();
+        tests.needsRepair();
         access.changePassword(direct(), user, password);
         restartOneByOne();
     }
@@ -332,7 +298,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private void ended(int brokerId) {
         down.add(brokerId);
         paused.remove(brokerId);
-        needsRepair();
+        tests.needsRepair();
     }
 
     @Override
@@ -357,7 +323,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
         if (!paused.contains(brokerId)) {
             brokers.pause(brokerId);
             paused.add(brokerId);
-            needsRepair();
+            tests.needsRepair();
         }
     }
 
@@ -377,7 +343,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
             throw new UnsupportedOperationException("this cluster's network cannot be cut");
         }
         cuts.add(oneBrokerId, otherBrokerId);
-        needsRepair();
+        tests.needsRepair();
     }
 
     @Override
@@ -387,22 +353,32 @@ public final class LinkedCluster implements Cluster, TestCluster {
     }
 
     @Override
-    public synchronized void repair() {
-        rules.forEach(Rule::end);
-        if (!breakers.isEmpty()) {
-            despiteInterrupt(this::repairBrokers);
+    public void repair() {
+        tests.repair();
+    }
+
+    synchronized void repairBrokers() {
+        heal();
+        paused.forEach(this::resume);
+        down.forEach(this::restart);
+        if (access.repair(direct())) {
+            restartOneByOne();
         }
+        if (brokers.isReplicated()) {
+            topics().awaitAllBrokers();
+        }
+    }
+
+    // ---- tests ----
+
+    @Override
+    public void beginTest() {
+        tests.begin();
     }
 
     @Override
     public void endTest() {
-        requireNone(finishTest(true));
-    }
-
-    private static void requireNone(List<String> missed) {
-        if (!missed.isEmpty()) {
-            throw new AssertionError(String.join("\n", missed));
-        }
+        TestBookkeeping.requireNone(finishTest(true));
     }
 
     /**
@@ -412,48 +388,19 @@ public final class LinkedCluster implements Cluster, TestCluster {
      * @param isAlone true if no other test runs; then all faults end, whichever thread has made them
      * @return an explanation of each of its rules that should have matched, and never has
      */
-    public synchronized List<String> finishTest(boolean isAlone) {
-        var missed = endRules(isAlone);
-        tests.end();
-        if (isAlone ? !breakers.isEmpty() : breakers.remove(Thread.currentThread()) && breakers.isEmpty()) {
-            despiteInterrupt(this::repairBrokers);
-        }
-        return missed;
+    public List<String> finishTest(boolean isAlone) {
+        return tests.finish(isAlone);
     }
 
     /** Does the same for the rules alone. */
-    public synchronized List<String> endRules(boolean isAlone) {
-        var own = rules.stream().filter(rule -> isAlone || rule.author() == Thread.currentThread()).toList();
-        var missed = own.stream().filter(Rule::isMissed).map(rule -> "a rule has never matched: " + rule.explanation()
-            + "\nCreate it before its request is sent, and await() it. If it need not match, call optional() on it.").toList();
-        own.forEach(Rule::cancel);
-        return missed;
+    public List<String> endRules(boolean isAlone) {
+        return tests.endRules(isAlone);
     }
 
     /** Lets {@link #close} fail for a rule that has never matched. In JShell, such a rule is no mistake. */
     public LinkedCluster forTests() {
         isForTests = true;
         return this;
-    }
-
-    private void needsRepair() {
-        breakers.add(tests.thread());
-    }
-
-    private void repairBrokers() {
-        if (!isClosed) {
-            needsRepair();                                          // again, if this fails
-            heal();
-            paused.forEach(this::resume);
-            down.forEach(this::restart);
-            if (access.repair(direct())) {
-                restartOneByOne();
-            }
-            if (brokers.isReplicated()) {
-                topics().awaitAllBrokers();
-            }
-            breakers.clear();
-        }
     }
 
     // ---- faults of requests ----
@@ -464,9 +411,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     }
 
     Fault add(Rule rule) {
-        rules.removeIf(each -> each.isOver() && !each.isMissed());
-        rule.setAuthor(tests.thread());
-        rules.add(rule);
+        tests.add(rule);
         return rule;
     }
 
@@ -495,15 +440,19 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public void close() {
-        despiteInterrupt(this::end);
+        TestBookkeeping.despiteInterrupt(this::end);
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
             // the hook runs, and finds nothing to do
         }
         if (isForTests) {
-            requireNone(endRules(true));
+            TestBookkeeping.requireNone(endRules(true));
         }
+    }
+
+    public boolean isClosed() {
+        return isClosed;
     }
 
     private synchronized void end() {
