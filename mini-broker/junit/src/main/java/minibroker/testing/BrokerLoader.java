@@ -30,6 +30,7 @@ final class BrokerLoader extends ClassLoader {
     /** Each of these makes the JVM load hundreds of others. The broker and every client of Java need them all. */
     private static final List<String> SLOW_CLASSES = List.of("common.protocol.Errors", "common.protocol.ApiKeys",
         "common.requests.AbstractRequest", "common.requests.AbstractResponse");
+    private static final List<String> LZ4_FACTORIES = List.of("net.jpountz.lz4.LZ4Factory", "net.jpountz.xxhash.XXHashFactory");
     private static BrokerLoader instance;
 
     static {
@@ -130,12 +131,26 @@ final class BrokerLoader extends ClassLoader {
             if (jar == null) {
                 return getParent().loadClass(name);
             }
+            if (LZ4_FACTORIES.contains(name)) {
+                loadNativeLz4();
+            }
             try (var file = jar.getInputStream(jar.getEntry(path))) {
                 var bytes = file.readAllBytes();
                 return defineClass(name, bytes, 0, bytes.length);
             } catch (IOException e) {
                 throw new ClassNotFoundException(name, e);
             }
+        }
+    }
+
+    /** Outside the system's loader, lz4 uses its native library only if that is loaded already, and else sun.misc.Unsafe. */
+    private void loadNativeLz4() {
+        try {
+            loadClass("net.jpountz.util.Native").getMethod("load").invoke(null);
+        } catch (InvocationTargetException noLibraryForThisMachine) {
+            // lz4 falls back on its Java code
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("broken invariant: lz4 has no Native.load", e);
         }
     }
 
