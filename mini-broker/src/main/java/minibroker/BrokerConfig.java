@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataImage;
@@ -102,6 +103,14 @@ public final class BrokerConfig {
         } catch (ConfigException e) {
             throw new ConfigException("in " + source + ": " + e.getMessage());
         }
+    }
+
+    /** Returns the names of all settings that this broker or Apache Kafka has, sorted. */
+    public static Set<String> knownNames() {
+        var names = UnusedProperties.namesOfKafka();
+        SettingsCatalogue.OF_BROKERS.forEach(setting -> names.add(setting.name()));
+        CoordinationConfig.settings().forEach(setting -> names.add(setting.name()));
+        return names;
     }
 
     public int nodeId() {

@@ -40,7 +40,7 @@ record UnusedProperties(List<String> notYet, List<String> unknown) {
         return kafkas.contains(name) || name.startsWith("listener.name.");
     }
 
-    private static TreeSet<String> namesOfKafka() {
+    static TreeSet<String> namesOfKafka() {
         try (var in = UnusedProperties.class.getResourceAsStream(KAFKA_NAMES);
                 var lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             return lines.lines().collect(TreeSet::new, TreeSet::add, TreeSet::addAll);

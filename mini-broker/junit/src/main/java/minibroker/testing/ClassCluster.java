@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
     private final Key key;
     private final WithCluster wanted;
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
+    private final AtomicReference<Class<?>> firstClass = new AtomicReference<>();   // for messages
     private final Map<Class<?>, ClassCluster> ofClass = new ConcurrentHashMap<>();
     private final Map<Object, ClassCluster> ofApplication = new HashMap<>();        // guarded by itself
     private final Set<String> topics = new HashSet<>();             // guarded by this, like the next three
@@ -73,13 +75,18 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
         return OPEN.computeIfAbsent(key, ClassCluster::new);
     }
 
-    static boolean isShared(Object cluster) {
-        return find(cluster).filter(each -> each.wanted.shared()).isPresent();
+    /** Returns the cluster of a class, or the one of which it has a copy; nothing if it has no annotation. */
+    static Optional<ClassCluster> originalOf(Class<?> testClass) {
+        return ownerOf(testClass).map(Key::of).map(ClassCluster::of);
     }
 
-    /** Returns nothing if no annotation has started this cluster, or if it is closed. */
-    static Optional<ClassCluster> find(Object cluster) {
-        return OPEN.values().stream().flatMap(ClassCluster::withCopies).filter(each -> each.cluster == cluster).findFirst();
+    static Optional<ClassCluster> usedBy(Class<?> testClass) {
+        return originalOf(testClass).map(original -> original.forClass(testClass));
+    }
+
+    /** Returns true if an annotation has started this cluster, and it is not closed yet. */
+    static boolean isOpen(Object cluster) {
+        return OPEN.values().stream().flatMap(ClassCluster::withCopies).anyMatch(each -> each.cluster == cluster);
     }
 
     private Stream<ClassCluster> withCopies() {
@@ -88,8 +95,10 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
 
     /** Returns this cluster, or its copy if the class has another Spring application than the first one that has asked. */
     ClassCluster forClass(Class<?> testClass) {
-        return ClusterExtension.springOf(testClass).isEmpty() ? this
+        var own = ClusterExtension.springOf(testClass).isEmpty() ? this
             : ofClass.computeIfAbsent(testClass, any -> forApplication(SpringSupport.applicationOf(testClass)));
+        own.firstClass.compareAndSet(null, testClass);
+        return own;
     }
 
     private ClassCluster forApplication(Object application) {
@@ -127,7 +136,7 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
 
     private void start(UnaryOperator<String> resolve) {
         if (cluster == null) {
-            cluster = Clusters.startWithoutTopics(wanted, resolve);
+            cluster = Clusters.startWithoutTopics(wanted, firstClass.get(), resolve);
             if (wanted.trace() || Boolean.getBoolean("minibroker.trace")) {
                 transcript = BrokerLoader.call("faults.Transcript", "of", null, cluster);
             }

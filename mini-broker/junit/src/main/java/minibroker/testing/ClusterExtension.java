@@ -2,11 +2,8 @@ package minibroker.testing;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -19,7 +16,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Does what {@link WithCluster} promises. It uses only what JUnit 5 and JUnit 6 both have. */
@@ -36,27 +32,33 @@ final class ClusterExtension implements BeforeAllCallback, InvocationInterceptor
         }
     }
 
+    /** The key under which a class's store names a constructor or method that has received a cluster for all its tests. */
+    private record Receiver(Class<?> testClass) {}
+
     @Override
     public void beforeAll(ExtensionContext context) {
-        inject(of(context), context.getRequiredTestClass(), null);
+        fillStaticFields(context);
     }
 
     /** With {@code PER_CLASS}, the constructor runs before {@link #beforeAll}, and so does Spring. */
     @Override
     public <T> T interceptTestClassConstructor(Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> constructor,
             ExtensionContext context) throws Throwable {
-        inject(of(context), constructor.getTargetClass(), null);
+        if (context.getTestMethod().isEmpty()) {
+            fillStaticFields(context);
+        }
         return invocation.proceed();
     }
 
     @Override
     public void postProcessTestInstance(Object test, ExtensionContext context) {
-        inject(of(context), test.getClass(), test);
+        ClusterFields.fill(test, of(context).cluster());
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
         var testClass = context.getRequiredTestClass();
+        refuseOuterClusters(context);
         var clusters = stored(context).around(testClass);
         clusters.forEach(cluster -> cluster.testBegins(testClass.getSimpleName() + ": " + context.getDisplayName()));
         context.getStore(NAMESPACE).put(HAS_BEGUN, true);
@@ -110,6 +112,11 @@ final class ClusterExtension implements BeforeAllCallback, InvocationInterceptor
 
     @Override
     public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        if (context.getTestMethod().isEmpty()) {
+            var receiver = parameter.getDeclaringExecutable();
+            context.getStore(NAMESPACE).put(new Receiver(context.getRequiredTestClass()),
+                receiver instanceof Constructor ? "the constructor" : "the method " + receiver.getName());
+        }
         return of(context).cluster();
     }
 
@@ -147,44 +154,33 @@ final class ClusterExtension implements BeforeAllCallback, InvocationInterceptor
         }
     }
 
-    /**
-     * Fills the fields that are null. A static one is emptied in the end, because the next subclass has another cluster.
-     * A shared cluster is still open then, so it is replaced.
-     *
-     * @param test null for the static fields
-     */
-    private static void inject(ClassCluster ofClass, Class<?> testClass, Object test) {
-        var cluster = ofClass.cluster();
-        for (var field : clusterFields(testClass, test == null)) {
-            Predicate<Object> isFree = old -> old == null || test == null && old != cluster && ClassCluster.isShared(old);
-            if (replace(field, test, isFree, cluster) && test == null) {
-                ofClass.beforeClose(() -> replace(field, null, old -> old == cluster, null));
-            }
+    private static void fillStaticFields(ExtensionContext context) {
+        var testClass = context.getRequiredTestClass();
+        var owner = of(context);
+        var cluster = owner.cluster();
+        var store = context.getStore(NAMESPACE);
+        for (var field : ClusterFields.staticIn(testClass)) {
+            var use = ClusterFields.fillStatic(field, testClass, owner, cluster);
+            store.put(use, use);
         }
     }
 
-    /** Gives a test the cluster of the application whose beans it gets, in place of one that JUnit has given it. */
-    static void redirect(Object test, TestCluster cluster) {
-        clusterFields(test.getClass(), false)
-            .forEach(field -> replace(field, test, old -> old == null || ClassCluster.find(old).isPresent(), cluster));
-    }
-
-    private static List<Field> clusterFields(Class<?> testClass, boolean areStatic) {
-        Predicate<Field> isWanted = field -> field.getType() == TestCluster.class && !Modifier.isFinal(field.getModifiers())
-            && Modifier.isStatic(field.getModifiers()) == areStatic;
-        return ReflectionSupport.findFields(testClass, isWanted, HierarchyTraversalMode.TOP_DOWN);
-    }
-
-    private static boolean replace(Field field, Object test, Predicate<Object> expected, TestCluster value) {
-        try {
-            field.setAccessible(true);
-            var isAsExpected = expected.test(field.get(test));
-            if (isAsExpected) {
-                field.set(test, value);
-            }
-            return isAsExpected;
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("the cluster cannot be put into " + field, e);
+    /**
+     * Fails a nested Spring test if its application is on another cluster than the one that an outer class holds. We can't see
+     * what a constructor or a {@code @BeforeAll} has done with its parameter, so that counts as holding it.
+     */
+    private static void refuseOuterClusters(ExtensionContext context) {
+        var testClass = context.getRequiredTestClass();
+        if (springOf(testClass).isEmpty()) {
+            return;
+        }
+        for (var outer : context.getRequiredTestInstances().getEnclosingInstances()) {
+            var outerClass = outer.getClass();
+            var receiver = Optional.ofNullable(context.getStore(NAMESPACE).get(new Receiver(outerClass), String.class))
+                .filter(any -> ClassCluster.usedBy(outerClass).orElseThrow() != of(context));
+            ClusterFields.withOtherCluster(outer, testClass, of(context).cluster()).or(() -> receiver).ifPresent(holder -> {
+                throw ClusterFields.wrongCluster(testClass, holder, outerClass);
+            });
         }
     }
 }

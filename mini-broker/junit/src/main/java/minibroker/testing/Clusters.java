@@ -41,7 +41,7 @@ public final class Clusters {
         if (wanted == null) {
             throw new IllegalArgumentException(annotated.getName() + " has no @WithCluster");
         }
-        var cluster = startWithoutTopics(wanted, Clusters::withoutPlaceholder);
+        var cluster = startWithoutTopics(wanted, annotated, Clusters::withoutPlaceholder);
         try {
             Stream.of(wanted.topics()).map(Clusters::withoutPlaceholder).distinct()
                 .forEach(topic -> cluster.createTopic(topic, wanted.partitions()));
@@ -59,7 +59,8 @@ public final class Clusters {
 
     /**
      * Returns the properties that direct a Quarkus application to this cluster, even if a channel or Kafka Streams has an address
-     * of its own. Logs a warning for each other property that looks like the address of a broker or a registry.
+     * of its own. With them, the application fails to start if it would keep the address of another Kafka broker or of a schema
+     * registry, unless the test sets that address or lists its property in {@code minibroker.keep}.
      *
      * @param names   the names of all the application's properties
      * @param valueOf returns the value of a property as it is written, or null
@@ -71,14 +72,21 @@ public final class Clusters {
         all.removeIf(name -> name.startsWith("%"));                 // those of the active profile are listed without it
         var addresses = new Addresses(cluster.bootstrapServers(), valueOf);
         var replacements = addresses.replacements(all, Addresses.OF_QUARKUS);
-        all.removeAll(replacements.keySet());
-        addresses.warnOfOthers(all);
+        if (valueOf.apply(Addresses.IS_INTERCEPTED) == null) {      // nothing will check the final configuration
+            new ProductionGuard(addresses, ProductionGuard.Framework.QUARKUS,
+                name -> replacements.containsKey(name) ? replacements.get(name) : valueOf.apply(name)).check(all);
+        }
         replacements.put(Addresses.OF_CLUSTER, cluster.bootstrapServers());
         return replacements;
     }
 
     /** @param resolve replaces the placeholders in a text, or throws */
-    static TestCluster startWithoutTopics(WithCluster wanted, UnaryOperator<String> resolve) {
+    static TestCluster startWithoutTopics(WithCluster wanted, Class<?> testClass, UnaryOperator<String> resolve) {
+        return wanted.port() == 0 ? start(wanted, resolve)
+            : FixedPorts.start(wanted.port(), wanted.brokers(), testClass, () -> start(wanted, resolve));
+    }
+
+    private static TestCluster start(WithCluster wanted, UnaryOperator<String> resolve) {
         var settings = asProperties(resolve.apply(String.join("\n", wanted.settings())));
         var image = chosenImage(wanted.image());
         if (wanted.security().equals("PLAINTEXT") && wanted.users().length + wanted.acls().length == 0) {
@@ -88,6 +96,7 @@ public final class Clusters {
             throw new IllegalArgumentException("a cluster from an image has neither TLS nor logins; remove the image");
         }
         var all = checked(wanted.brokers(), wanted.port(), settings, wanted.security().startsWith("SASL"));
+        requireKnown(settings, image);
         return BrokerLoader.call("faults.LinkedCluster", "secured", null, wanted.brokers(), wanted.port(), all, wanted.security(),
             Stream.of(wanted.users()).map(resolve).toList(), Stream.of(wanted.acls()).map(resolve).toList());
     }
@@ -95,6 +104,7 @@ public final class Clusters {
     /** The parameters are those of {@link WithCluster}. */
     static TestCluster start(int brokers, int port, Map<String, String> settings, String image) {
         var all = checked(brokers, port, settings, false);
+        requireKnown(settings, image);
         if (image.isEmpty()) {
             return BrokerLoader.call("faults.LinkedCluster", "inThisJvm", null, brokers, port, all);
         }
@@ -159,6 +169,11 @@ public final class Clusters {
         var all = new HashMap<>(FOR_TESTS);
         all.putAll(settings);
         return all;
+    }
+
+    /** An image may have plug-ins, with settings of their own. */
+    private static void requireKnown(Map<String, String> settings, String image) {
+        BrokerLoader.call("SettingNames", "requireKnown", null, settings.keySet(), !image.isEmpty());
     }
 
     private static void requireTestcontainers() {

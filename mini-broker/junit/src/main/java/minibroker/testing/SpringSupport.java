@@ -2,7 +2,6 @@ package minibroker.testing;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.MapPropertySource;
@@ -44,9 +43,9 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
                 }
             });
             var sources = context.getEnvironment().getPropertySources();
-            sources.addFirst(new MapPropertySource("mini-broker", addresses));
-            sources.addLast(new MapPropertySource("mini-broker-login", login));         // the application's own login wins
-            new SpringAddresses(context.getEnvironment(), cluster.clientSettings()).addTo(context);
+            sources.addFirst(new MapPropertySource(SpringProperties.OURS, addresses));
+            sources.addLast(new MapPropertySource(SpringProperties.OURS + "-login", login));    // the application's own wins
+            new SpringAddresses(context.getEnvironment(), configuration.getTestClass(), cluster.clientSettings()).addTo(context);
             context.getBeanFactory().addBeanPostProcessor(new ProductionProperties(cluster.clientSettings()));
             context.getBeanFactory().registerSingleton("testCluster", cluster);
         }
@@ -63,7 +62,7 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
 
     @Override
     public ContextCustomizer createContextCustomizer(Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-        return clusterOf(testClass).map(AddressOf::new).orElse(null);
+        return ClassCluster.originalOf(testClass).map(AddressOf::new).orElse(null);
     }
 
     /** A class begins before any other listener can use its context, and ends after the last one has. */
@@ -81,21 +80,12 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
     @Override
     public void prepareTestInstance(TestContext test) {
         SpringApplications.ALL.instanceIsPrepared(test);
-        clusterOf(test.getTestClass()).map(owner -> owner.forClass(test.getTestClass()))
-            .filter(cluster -> !cluster.needsResolver() && hasSameOwner(test))
-            .ifPresent(cluster -> ClusterExtension.redirect(test.getTestInstance(), cluster.cluster()));
-    }
-
-    private static boolean hasSameOwner(TestContext test) {
-        return ClassCluster.ownerOf(test.getTestInstance().getClass()).equals(ClassCluster.ownerOf(test.getTestClass()));
+        ClassCluster.usedBy(test.getTestClass()).filter(cluster -> !cluster.needsResolver())
+            .ifPresent(cluster -> ClusterFields.redirect(test.getTestInstance(), cluster.cluster()));
     }
 
     @Override
     public void afterTestClass(TestContext test) {
         SpringApplications.ALL.classEnds(test);
-    }
-
-    private static Optional<ClassCluster> clusterOf(Class<?> testClass) {
-        return ClassCluster.ownerOf(testClass).map(ClassCluster.Key::of).map(ClassCluster::of);
     }
 }

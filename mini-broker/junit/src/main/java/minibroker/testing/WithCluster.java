@@ -16,7 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Fault}. After the last test, the cluster is deleted.
  *
  * <p>With Spring, a class that has another application context gets another cluster, even if it's nested or shared. Topics,
- * settings, users and ACLs can have placeholders: {@code "${orders.topic}"}.
+ * settings, users and ACLs can have placeholders: {@code "${orders.topic}"}. The test fails before its application starts if
+ * that would keep the address of another Kafka broker or of a schema registry.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -33,7 +34,10 @@ public @interface WithCluster {
     /** How many partitions each of {@link #topics} has. */
     int partitions() default 1;
 
-    /** Lines of server.properties, such as {@code "auto.create.topics.enable=false"}, in any form that such a file allows. */
+    /**
+     * Lines of server.properties, such as {@code "auto.create.topics.enable=false"}, in any form that such a file allows. A name
+     * that neither mini-broker nor Apache Kafka knows fails the test, except that of a plug-in in an {@link #image}.
+     */
     String[] settings() default {};
 
     /** If true, all classes with an equal annotation use one cluster until the tests end, so Spring can share its context. */

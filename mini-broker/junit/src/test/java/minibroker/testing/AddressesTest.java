@@ -1,21 +1,19 @@
 package minibroker.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
 @DisplayName("The addresses in an application's properties")
@@ -25,19 +23,7 @@ class AddressesTest {
     private static final String EAST = "spring.cloud.stream.binders.east.environment.";
     private static final String WEST = "spring.cloud.stream.binders.west.environment.";
 
-    private final Logger log = Logger.getLogger("minibroker.testing");
-    private final List<String> warnedOf = new ArrayList<>();
     private final MockEnvironment spring = new MockEnvironment();
-
-    @BeforeEach
-    void collectWarnings() {
-        log.setFilter(warning -> !warnedOf.add(warning.getMessage().split(" ")[0]));
-    }
-
-    @AfterEach
-    void printWarningsAgain() {
-        log.setFilter(null);
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {BROKERS, EAST + BROKERS, EAST + "spring.kafka.bootstrapServers",
@@ -48,7 +34,6 @@ class AddressesTest {
         start(Map.of(name, "production:9", "shop.kafka", "${" + name + "}"), Map.of());
 
         assertEquals(OURS, spring.getProperty(name));
-        assertEquals(List.of(), warnedOf);
     }
 
     @Test
@@ -60,16 +45,46 @@ class AddressesTest {
         assertEquals(List.of("two:2", "one:1", "PLAINTEXT"), values(BROKERS + "[1]", BROKERS + "[2]", protocol));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"spring.kafka.properties.schema.registry.url", "shop.audit.bootstrapServers", "shop.brokers[0]",
-        "KAFKA_HOST", "spring.cloud.schema-registry-client.endpoint", "camel.component.kafka.brokers"})
-    @DisplayName("stay, and cause a warning, if no framework that we know reads them as a broker's")
-    void ofOthers(String name) {
-        start(Map.of(name, "production:9", "logging.level.kafka", "WARN", "a.registry.url", "mock://a", "b.brokers", "${unset}"),
-            Map.of());
+    @Test
+    @DisplayName("fail the test if no framework replaces them, with a line that cures it, and without their values")
+    void refused() {
+        var production = Map.<String, Object>of("shop.audit.brokers[0]", "production:9", "shop.audit.brokers[1]", "production:10",
+            "KAFKA_HOST", "production", "a.schema.registry.url", "https://shop:secret@${host:production}");
 
-        assertEquals("production:9", spring.getProperty(name));
-        assertEquals(List.of(name), warnedOf);
+        assertThatThrownBy(() -> start(production, Map.of())).message().doesNotContain("secret").contains(
+            "@TestPropertySource(properties = {\"a.schema.registry.url=mock://test\", \"KAFKA_HOST=nowhere.invalid\", "
+                + "\"shop.audit.brokers=${spring.kafka.bootstrap-servers}\"})");
+
+        start(production, Map.of("a.schema.registry.url", "mock://test", "KAFKA_HOST", "nowhere.invalid",
+            "shop.audit.brokers", "${spring.kafka.bootstrap-servers}", "spring.kafka.bootstrap-servers", "any:1"));
+        assertEquals(OURS, spring.getProperty("shop.audit.brokers"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${east}", "${unset:${east}}", "localhost:${port}", "${host}:9092", "PLAINTEXT://one:1", "${unset}",
+        "${shop.brokers}", "mock://a", ""})
+    @DisplayName("pass if they lead to the test's own servers, or nowhere")
+    void ofTest(String value) {
+        start(Map.of("shop.brokers", value), Map.of("east", "east:3", "port", "3", "host", "east"));
+
+        assertThat(spring.getPropertySources().get("mini-broker-addresses").containsProperty("shop.brokers")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${east},production:9", "production:${port}", "kafka-${host}.example:9", "${unset:localhost:9092}"})
+    @DisplayName("fail the test if it sets only a part of them")
+    void partlyOfTest(String value) {
+        assertThatThrownBy(() -> start(Map.of("shop.brokers", value), Map.of("east", "east:3", "port", "3", "host", "east")))
+            .hasMessageContaining("in shop.brokers.");
+    }
+
+    @Test
+    @DisplayName("get the test's value in every spelling")
+    void spellings() {
+        spring.getPropertySources().addLast(new SystemEnvironmentPropertySource("variables", Map.of("SHOP_BROKERS", "live:9")));
+        start(Map.of("shop.auditBrokers", "production:9"), Map.of("shop.brokers", "east:3", "shop.audit-brokers", "west:4"));
+
+        assertEquals(List.of("east:3", "west:4"), values("SHOP_BROKERS", "shop.auditBrokers"));
     }
 
     @Test
@@ -82,18 +97,28 @@ class AddressesTest {
     }
 
     @Test
-    @DisplayName("stay without a warning if minibroker.keep lists them")
+    @DisplayName("stay if minibroker.keep lists them")
     void kept() {
         start(Map.of(EAST + BROKERS, "east:3", WEST + BROKERS, "production:9", "shop.brokers", "east:3"),
             Map.of("minibroker.keep", "shop.brokers, spring.cloud.stream.binders.east, spring.cloud.stream.binders.w"));
 
         assertEquals(List.of("east:3", OURS), values(EAST + BROKERS, WEST + BROKERS));
-        assertEquals(List.of(), warnedOf);
+    }
+
+    @Test
+    @DisplayName("stay if minibroker.keep is a list, or spells them differently, but not if it only begins like them")
+    void keptInOtherForms() {
+        var keep = Map.<String, Object>of("minibroker.keep[0]", "shop.audit", "minibroker.keep[1]", "shop.east1");
+
+        assertThatThrownBy(() -> start(Map.of("SHOP_AUDIT_BROKERS", "a:9", "shop.east1.brokers[0]", "b:9",
+            "shop.auditor.brokers", "c:9", "shop.east2.brokers", "d:9"), keep))
+            .hasMessageContaining("in shop.auditor.brokers, shop.east2.brokers.");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"mp.messaging.incoming.orders.bootstrap.servers", "quarkus.kafka-streams.bootstrap-servers",
-        "mp.messaging.connector.smallrye-kafka.bootstrap.servers", "kafka-streams.producer.bootstrap.servers"})
+        "mp.messaging.connector.smallrye-kafka.bootstrap.servers", "kafka-streams.producer.bootstrap.servers",
+        "quarkus.messaging.outgoing.audit.bootstrap.servers"})
     @DisplayName("are replaced if Quarkus reads them")
     void ofQuarkus(String name) {
         var addresses = new Addresses(OURS, any -> null);
@@ -101,41 +126,53 @@ class AddressesTest {
         assertEquals(Map.of(name, OURS), addresses.replacements(List.of(name, "shop.bootstrap.servers"), Addresses.OF_QUARKUS));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS", "SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL"})
     @DisplayName("stop the test if a binder would read them from an environment variable")
-    void ofJvm() {
+    void ofJvm(String variable) {
         var withVariable = new MockEnvironment() {
             @Override
             public Map<String, Object> getSystemEnvironment() {
-                return Map.of("SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS", "production:9");
+                return Map.of(variable, "production:9");
             }
         };
 
-        var refusal = assertThrows(IllegalStateException.class,
-            () -> new SpringAddresses(withVariable, Map.of()).refuseAddressesOfJvm(new Addresses(OURS, any -> null)));
-
-        assertTrue(refusal.getMessage().contains("SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS"), refusal.getMessage());
+        assertThatThrownBy(addressesIn(withVariable)::refuseAddressesOfJvm).hasMessageContaining(variable);
     }
 
     @Test
     @DisplayName("are replaced before the next bean if the application puts a source in front of ours")
     void lateSource() {
-        var vault = new MapPropertySource("vault", Map.of(BROKERS, "production:9", "shop.brokers", "production:9"));
-        try (var context = new GenericApplicationContext()) {
-            new SpringAddresses(spring, Map.of("bootstrap.servers", OURS)).addTo(context);
-            context.addBeanFactoryPostProcessor(beans -> spring.getPropertySources().addFirst(vault));
-            context.registerBean("address", String.class, () -> spring.getProperty(BROKERS));
-            context.refresh();
+        assertEquals(OURS, readWithLateSource(BROKERS));
+    }
 
-            assertEquals(OURS, context.getBean("address"));
-            assertEquals(List.of("shop.brokers"), warnedOf);
+    @Test
+    @DisplayName("fail the test if such a source outranks the test's own value")
+    void lateSourceOfOthers() {
+        spring.getPropertySources().addFirst(new MapPropertySource("Inlined Test Properties", Map.of("shop.brokers", "east:3")));
+
+        assertThatThrownBy(() -> readWithLateSource("shop.brokers")).hasStackTraceContaining("in shop.brokers.");
+    }
+
+    private Object readWithLateSource(String name) {
+        var vault = new MapPropertySource("vault", Map.of(name, "production:9"));
+        try (var context = new GenericApplicationContext()) {
+            addressesIn(spring).addTo(context);
+            context.addBeanFactoryPostProcessor(beans -> spring.getPropertySources().addFirst(vault));
+            context.registerBean("address", String.class, () -> spring.getProperty(name));
+            context.refresh();
+            return context.getBean("address");
         }
     }
 
     private void start(Map<String, Object> ofApplication, Map<String, Object> ofTest) {
         spring.getPropertySources().addFirst(new MapPropertySource("application", ofApplication));
         spring.getPropertySources().addFirst(new MapPropertySource("Inlined Test Properties", ofTest));
-        new SpringAddresses(spring, Map.of("bootstrap.servers", OURS)).postProcessBeanFactory(null);
+        addressesIn(spring).postProcessBeanFactory(new DefaultListableBeanFactory());
+    }
+
+    private static SpringAddresses addressesIn(MockEnvironment environment) {
+        return new SpringAddresses(environment, AddressesTest.class, Map.of("bootstrap.servers", OURS));
     }
 
     private List<String> values(String... names) {

@@ -1,10 +1,14 @@
 package minibroker.testing;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.List;
 import java.util.Map;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,10 +37,37 @@ class QuarkusAddressesTest {
         assertEquals("east:3", read(COMMON, Map.of(), Map.of(COMMON, "east:3")));
     }
 
-    private static String read(String name, Map<String, String> ofTestResources, Map<String, String> outranking) {
+    @Test
+    @DisplayName("fails the first read of any property if Quarkus doesn't know it as a broker's, even if its source comes late")
+    void refused() {
+        var production = Map.of("shop.audit.brokers", "${audit:production:9}", "%prod.a.brokers", "production:9",
+            "mp.messaging.connector.smallrye-kafka.apicurio.registry.url", "http://production/apis/registry/v3");
+        var config = builder(OURS).withSources(context -> List.<ConfigSource>of(new PropertiesConfigSource(production, "vault")));
+
+        assertThatThrownBy(() -> config.build().getValue(COMMON, String.class)).hasMessageContainingAll(
+            "shop.audit.brokers=${kafka.bootstrap.servers}", "apicurio.registry.url=mock://test")
+            .hasMessageNotContaining("%prod");
+    }
+
+    @Test
+    @DisplayName("passes if it is for the test profile, kept, mocked or the cluster's, or if a test resource hides it")
+    void passes() {
+        var application = Map.of("%test.a.brokers", "east:3", "b.brokers", "east:3", "minibroker.keep", "b",
+            "c.schema.registry.url", "mock://c", "d.brokers", "${" + COMMON + "}", "mqtt.broker", "mosquitto:1883");
+        var config = builder(Map.of(Addresses.OF_CLUSTER, "test:1", COMMON, "test:1", "e.brokers", "east:3"))
+            .withSources(new PropertiesConfigSource(application, "application", 250))
+            .withSources(new EnvConfigSource(Map.of("E_BROKERS", "production:9"), 300)).build();
+
+        assertEquals("east:3", config.getValue("e.brokers", String.class));
+    }
+
+    private static SmallRyeConfigBuilder builder(Map<String, String> ofTestResources) {
         return new SmallRyeConfigBuilder().addDefaultInterceptors().addDiscoveredInterceptors().withProfile("test")
-            .withSources(new PropertiesConfigSource(ofTestResources, "test resources", 399))
-            .withSources(new PropertiesConfigSource(outranking, "system properties", 400))
+            .withSources(new PropertiesConfigSource(ofTestResources, "test resources", 399));
+    }
+
+    private static String read(String name, Map<String, String> ofTestResources, Map<String, String> outranking) {
+        return builder(ofTestResources).withSources(new PropertiesConfigSource(outranking, "system properties", 400))
             .build().getValue(name, String.class);
     }
 }

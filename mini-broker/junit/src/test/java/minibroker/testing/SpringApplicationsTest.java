@@ -3,9 +3,7 @@ package minibroker.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -14,11 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
@@ -64,26 +57,16 @@ class SpringApplicationsTest {
     @Test
     @DisplayName("are closed with their cluster, although an earlier class has failed before it began")
     void afterBrokenClass() {
-        assertThat(summaryOf(Broken.class).getContainersFailedCount()).isOne();
+        assertThat(TestClasses.run(false, Broken.class).getContainersFailedCount()).isOne();
         run(Own.class);
 
         assertThat(STARTED).isNotEmpty().allMatch(application -> application.isClosed);
     }
 
     private static void run(Class<?>... classes) {
-        var summary = summaryOf(classes);
-        assertThat(summary.getFailures()).map(TestExecutionSummary.Failure::getException).isEmpty();
+        var summary = TestClasses.run(false, classes);
+        assertThat(TestClasses.failuresIn(summary)).isEmpty();
         assertThat(summary.getTestsSucceededCount()).isGreaterThanOrEqualTo(classes.length);
-    }
-
-    private static TestExecutionSummary summaryOf(Class<?>... classes) {
-        var listener = new SummaryGeneratingListener();
-        var request = LauncherDiscoveryRequestBuilder.request()
-            .selectors(Stream.of(classes).map(DiscoverySelectors::selectClass).toList())
-            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false").build();
-        CompletableFuture.runAsync(() -> LauncherFactory.create().execute(request, listener), run -> new Thread(run).start())
-            .join();
-        return listener.getSummary();
     }
 
     /** Creates the tables of a database that all applications use, and drops them at its end, as Hibernate can. */
@@ -175,6 +158,11 @@ class SpringApplicationsTest {
 
         @Nested
         @WithCluster(topics = "other")
-        class WithOwnCluster extends Listens {}
+        class WithOwnCluster extends Listens {
+            @Test
+            void outerFieldsAgree() {
+                Outer.this.application.assertAloneOn(Outer.this.cluster);
+            }
+        }
     }
 }

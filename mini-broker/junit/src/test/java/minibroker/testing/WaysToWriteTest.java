@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -25,11 +24,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.TestConstructor;
 import org.springframework.test.context.TestPropertySource;
@@ -93,16 +87,10 @@ class WaysToWriteTest {
     }
 
     private static List<Throwable> failuresOf(boolean inParallel, Class<?>... classes) {
-        var listener = new SummaryGeneratingListener();
-        var request = LauncherDiscoveryRequestBuilder.request()
-            .selectors(Stream.of(classes).map(DiscoverySelectors::selectClass).toList())
-            .configurationParameter("junit.jupiter.execution.parallel.enabled", "" + inParallel).build();
-        // JUnit cannot run in parallel from a thread of its own pool
-        CompletableFuture.runAsync(() -> LauncherFactory.create().execute(request, listener), run -> new Thread(run).start())
-            .join();
-        assertThat(listener.getSummary().getTestsFoundCount()).isEqualTo(Stream.of(classes)
+        var summary = TestClasses.run(inParallel, classes);
+        assertThat(summary.getTestsFoundCount()).isEqualTo(Stream.of(classes)
             .mapToLong(each -> each == GetsNothing.class ? 2 : 1).sum());
-        return listener.getSummary().getFailures().stream().map(TestExecutionSummary.Failure::getException).toList();
+        return TestClasses.failuresIn(summary);
     }
 
     private static int partitionsOf(TestCluster cluster, String topic) {

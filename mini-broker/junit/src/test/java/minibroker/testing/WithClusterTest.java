@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import shop.Orders;
 
@@ -32,6 +32,15 @@ class WithClusterTest {
     @DisplayName("is tested here with a client whose classes the broker could not use")
     void oldClient() {
         assertThat(AppInfoParser.getVersion()).startsWith("3.9.");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @DisplayName("gives the broker lz4's native code, because the JVM warns about its Java code")
+    void nativeLz4() throws ReflectiveOperationException {
+        var factory = BrokerLoader.get().loadClass("net.jpountz.lz4.LZ4Factory").getMethod("fastestInstance").invoke(null);
+
+        assertThat(factory).hasToString("LZ4Factory:JNI");
     }
 
     @Test
@@ -104,12 +113,34 @@ class WithClusterTest {
         assertThatThrownBy(() -> Clusters.start(1, 0, Map.of(), "apache/kafka")).hasMessageContaining("testcontainers-kafka");
     }
 
+    @ParameterizedTest
+    @CsvSource({"min.insync.replica, min.insync.replicas", "max.message.bytes, message.max.bytes",
+        "retention.ms, log.retention.ms", "NUM_PARTITIONS, num.partitions", "listener.name.a.max.conections, max.connections"})
+    @DisplayName("refuses a setting that neither broker knows, and offers the nearest name")
+    void unknownSetting(String unknown, String nearest) {
+        assertThatThrownBy(() -> Clusters.start(1, Map.of(unknown, "3")))
+            .hasMessageContaining(unknown.replace("listener.name.a.", "")).hasMessageEndingWith("the nearest name is " + nearest);
+    }
+
+    @Test
+    @DisplayName("accepts a setting that only one of the brokers has")
+    void settingsOfEither() {
+        try (var cluster = Clusters.start(1, Map.of("num.io.threads", "2", "coordination", "raft", "log.roll.hours", "1"))) {
+            assertThat(cluster.brokerIds()).containsExactly(1);
+        }
+    }
+
+    @Test
+    @DisplayName("lets a plug-in's setting through to an image, but not a typo")
+    void settingsOfImage() {
+        assertThatThrownBy(() -> Clusters.start(1, 0, Map.of("rsm.config.chunk.size", "3"), "apache/kafka"))
+            .hasMessageContaining("testcontainers-kafka");
+        assertThatThrownBy(() -> Clusters.start(1, 0, Map.of("min.insync.replica", "3"), "apache/kafka"))
+            .hasMessageContaining("min.insync.replicas");
+    }
+
     private static TestExecutionSummary run(Class<?> tests) {
-        var listener = new SummaryGeneratingListener();
-        var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(tests))
-            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false").build();
-        LauncherFactory.create().execute(request, listener);
-        return listener.getSummary();
+        return TestClasses.run(false, tests);
     }
 
     @WithCluster(topics = "orders", partitions = 2, settings = "num.partitions = 5")
