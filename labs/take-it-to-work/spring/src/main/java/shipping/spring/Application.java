@@ -7,9 +7,14 @@ import org.springframework.context.annotation.Bean;
 /** Runs the {@link Monitor}. Its settings are in {@code application.properties}. */
 @SpringBootApplication
 public class Application {
+    // tag::main[]
     public static void main(String[] args) {
-        SpringApplication.run(Application.class, args);
+        var application = SpringApplication.run(Application.class, args);
+        if (application.getBean(Watchdog.class).awaitFailure()) {
+            System.exit(1);
+        }
     }
+    // end::main[]
 
     /** Replace this with your own work. */
     @Bean

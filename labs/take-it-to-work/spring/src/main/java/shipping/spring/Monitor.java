@@ -15,11 +15,12 @@ class Monitor {
 
     // tag::listener[]
     @KafkaListener(topics = "readings")
-    void process(ConsumerRecord<String, Reading> record) throws Exception {
-        if (record.key() == null || record.value() == null) {
+    void process(ConsumerRecord<String, byte[]> record) throws Exception {
+        var reading = Reading.parse(record.value());
+        if (record.key() == null || reading == null) {
             throw new BadReadingException("a reading needs a container and a temperature");
         }
-        work.process(record.key(), record.value().celsius());
+        work.process(record.key(), reading.celsius());
     }
     // end::listener[]
 }

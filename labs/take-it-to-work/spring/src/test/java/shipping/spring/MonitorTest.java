@@ -15,6 +15,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
@@ -61,18 +63,31 @@ class MonitorTest {
     // end::outage[]
 
     @Test
-    @DisplayName("sets bad readings aside, with the bytes of those that it can't read, and goes on")
+    @DisplayName("sets bad readings aside exactly as they arrived, and goes on")
     void badReadings() throws Exception {
+        var humid = "{\"celsius\": -18, \"humidity\": 65}";
         send("c1", "sensor error");
-        send("c2", "{}");
-        send("c3", null);
+        send("c2", null);
         send(null, COLD);
-        send("unknown", COLD);
-        send("c4", "{\"celsius\": -18, \"humidity\": 65}");
+        send("unknown", humid);
+        send("c3", humid);
 
         awaitCommits();
-        assertThat(PROCESSED).containsExactly("c4");
-        assertThat(deadLetters()).containsExactly("sensor error", "{}", null, "{\"celsius\":-18}", "{\"celsius\":-18}");
+        assertThat(PROCESSED).containsExactly("c3");
+        assertThat(deadLetters()).containsExactly("sensor error", null, COLD, humid);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"celsius\": -17.9}", "{\"celsius\": \"-17.9\"}", "{\"celsius\": 4294967278}",
+        "{\"celsius\": null}", "{\"celsius\": \"\"}", "{\"celsius\": true}", "{\"celsius\": 5, \"celsius\": -18}",
+        COLD + COLD, "{}", "null", ""})
+    @DisplayName("never rounds, guesses or drops a temperature")
+    void inexact(String json) throws Exception {
+        send("c1", json);
+
+        awaitCommits();
+        assertThat(PROCESSED).isEmpty();
+        assertThat(deadLetters()).containsExactly(json);
     }
 
     @Test
