@@ -11,5 +11,7 @@
  *   book         stores all that, and converts the books of earlier releases
  *   showing      the marks                --&gt; the terminal, tables, pages, and files for the platforms
  * </pre>
+ *
+ * <p>{@code GradeRun} calls them in that order.
  */
 package brokerfromscratch.lab.classroom;

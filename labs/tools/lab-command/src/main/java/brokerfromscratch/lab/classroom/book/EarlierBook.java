@@ -3,8 +3,11 @@ package brokerfromscratch.lab.classroom.book;
 import brokerfromscratch.lab.classroom.common.Names;
 import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.classroom.deciding.Book;
+import brokerfromscratch.lab.classroom.deciding.Counting;
+import brokerfromscratch.lab.classroom.deciding.LabOptions;
 import brokerfromscratch.lab.classroom.deciding.LabRecord;
 import brokerfromscratch.lab.classroom.deciding.Marks;
+import brokerfromscratch.lab.classroom.deciding.OwnedTasks;
 import brokerfromscratch.lab.classroom.deciding.People;
 import brokerfromscratch.lab.classroom.deciding.Signers;
 import brokerfromscratch.lab.classroom.deciding.TaskMarks;
@@ -41,10 +44,13 @@ import java.util.stream.Stream;
 final class EarlierBook {
     static final String ROSTER = "roster.json";
 
+    /** Those schemas keep the stray files like the files of a lab, and their grades have this in place of its name. */
+    private static final String STRAYS = "";
+
     private final People people = new People(List.of());
     private final Map<String, Integer> keysByName = new HashMap<>();            // as the old tables show them
     private final Map<String, SortedMap<Integer, List<String>>> teams = new HashMap<>();        // by the lab's number
-    private final SortedMap<String, LabRecord.Options> options = new TreeMap<>();
+    private final SortedMap<String, LabOptions> options = new TreeMap<>();
     private final List<File> files = new ArrayList<>();
 
     record OldPerson(String shown, String name, String id, List<String> aliases, List<String> teams, List<String> formerNames) {}
@@ -65,9 +71,9 @@ final class EarlierBook {
             : new Page(0, null, false, null, List.of(), null);
         var isCanvas = roster.export != null && roster.export.path("kind").asText().equals("CANVAS");
         var isOfSchema1 = true;
-        for (var name : GradeBook.textsIn(folder, GradeBook.OF_LAB).keySet()) {
+        for (var name : GradeBook.textsIn(folder, GradeBook.WITH_GRADES).keySet()) {
             var page = GradeBook.read(folder.resolve(name), Page.class);
-            var lab = name.matches("\\d.*") ? name.replace(".json", "") : "";
+            var lab = name.matches("\\d.*") ? name.replace(".json", "") : STRAYS;
             var previous = files.stream().map(File::grade).filter(grade -> grade.state() != Grade.State.NOT_GRADED)
                 .map(Grade::lab).max(Comparator.naturalOrder()).orElse("");
             for (var row : page.grades) {
@@ -76,8 +82,8 @@ final class EarlierBook {
             var members = enrol(Objects.requireNonNullElse(page.people, roster.people), isCanvas);
             teams.put(lab.replaceFirst("-.*", ""), members);
             var hasResults = files.stream().anyMatch(file -> file.grade.lab().equals(lab) && file.grade.hasResults());
-            options.put(lab, new LabRecord.Options(hasResults ? page.countsTasks : null,
-                Objects.requireNonNullElse(page.countsAfter, previous), false, members));
+            options.put(lab, new LabOptions(hasResults ? Counting.fromStored(page.countsTasks) : Counting.UNDECIDED,
+                OwnedTasks.fromStored(Objects.requireNonNullElse(page.countsAfter, previous)), false, members));
             isOfSchema1 &= page.schema == 1;
         }
         enrol(roster.people, isCanvas);
@@ -114,7 +120,7 @@ final class EarlierBook {
     /** Schema 1 also counted the tasks of those who had got further than the others in one folder. */
     private Stream<File> ofThoseAhead(String lab) {
         var own = files.stream().map(File::grade).filter(grade -> grade.lab().equals(lab)).map(Grade::origin).toList();
-        return files.stream().map(File::grade).filter(grade -> Boolean.TRUE.equals(options.get(lab).countsTasks())
+        return files.stream().map(File::grade).filter(grade -> options.get(lab).counting() == Counting.TASKS
                 && !grade.tasks().isEmpty() && grade.lab().compareTo(lab) > 0
                 && own.stream().anyMatch(each -> each.place().equals(grade.origin().place()))
                 && own.stream().noneMatch(each -> each.name().equals(grade.origin().name())))
@@ -132,7 +138,8 @@ final class EarlierBook {
         var totals = totalsIn(out);
         var labs = new TreeMap<String, LabRecord>();
         options.keySet().forEach(lab -> labs.put(lab, record(lab, labs.size() + 1, totals)));
-        return new Book(people.all(), labs, List.of());
+        var strays = labs.containsKey(STRAYS) ? labs.remove(STRAYS).versions() : List.<Version>of();
+        return new Book(people.all(), labs, strays, List.of());
     }
 
     /** Returns the table if it's as {@code grade} has written it. */

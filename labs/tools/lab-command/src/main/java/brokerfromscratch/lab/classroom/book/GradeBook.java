@@ -11,6 +11,7 @@ import brokerfromscratch.lab.classroom.deciding.Corrections;
 import brokerfromscratch.lab.classroom.deciding.LabRecord;
 import brokerfromscratch.lab.classroom.deciding.People;
 import brokerfromscratch.lab.classroom.deciding.Person;
+import brokerfromscratch.lab.classroom.deciding.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,8 +30,10 @@ public final class GradeBook {
     public static final String LOCK = ".grade.lock";
 
     private static final String PEOPLE = "people.json";
-    private static final String WITHOUT_LAB = "without-a-lab";
-    static final String OF_LAB = "(\\d\\d-[a-z-]+|" + WITHOUT_LAB + ")\\.json";
+    private static final String STRAYS = "without-a-lab.json";
+    private static final String OF_LAB = "\\d\\d-[a-z-]+\\.json";
+    static final String WITH_GRADES = OF_LAB + "|" + STRAYS;
+    private static final String ALL = WITH_GRADES + "|" + PEOPLE;
     /** Saving needs room for the book, and for the tables and pages, which repeat it. */
     private static final int COPIES_OF_BOOK = 3;
     private static final int BYTES_PER_PAGE = 24 << 10;
@@ -41,6 +44,9 @@ public final class GradeBook {
 
     /** The content of {@code people.json}. */
     record Everybody(int schema, List<Person> people, List<Corrections.Row> corrections) {}
+
+    /** The content of {@code without-a-lab.json}. */
+    record Strays(int schema, List<Version> versions) {}
 
     record Head(int schema) {}
 
@@ -66,16 +72,21 @@ public final class GradeBook {
      */
     public GradeBook(Path out, Function<String, List<Integer>> stretchSteps) throws IOException {
         folder = out.resolve(FOLDER);
-        var older = textsIn(folder, OF_LAB).keySet().stream().filter(name -> schemaOf(name) < LabRecord.SCHEMA).toList();
+        var older = textsIn(folder, WITH_GRADES).keySet().stream().filter(name -> schemaOf(name) < LabRecord.SCHEMA).toList();
         if (!older.isEmpty() || Files.exists(folder.resolve(EarlierBook.ROSTER))) {
             convert(older, stretchSteps);
         }
-        asRead = textsIn(folder, OF_LAB + "|" + PEOPLE);
+        asRead = textsIn(folder, ALL);
+        content = asRead.isEmpty() ? Book.EMPTY : readContent();
+    }
+
+    private Book readContent() {
         var labs = new TreeMap<String, LabRecord>();
-        asRead.keySet().stream().filter(name -> !name.equals(PEOPLE)).map(name -> read(folder.resolve(name), LabRecord.class))
+        asRead.keySet().stream().filter(name -> name.matches(OF_LAB)).map(name -> read(folder.resolve(name), LabRecord.class))
             .forEach(record -> labs.put(record.lab(), record));
-        var everybody = asRead.isEmpty() ? new Everybody(0, List.of(), List.of()) : read(folder.resolve(PEOPLE), Everybody.class);
-        content = new Book(everybody.people, labs, everybody.corrections);
+        var strays = asRead.containsKey(STRAYS) ? read(folder.resolve(STRAYS), Strays.class).versions : List.<Version>of();
+        var everybody = read(folder.resolve(PEOPLE), Everybody.class);
+        return new Book(everybody.people, labs, strays, everybody.corrections);
     }
 
     private int schemaOf(String name) {
@@ -126,7 +137,7 @@ public final class GradeBook {
     }
 
     public Path fileOf(String lab) {
-        return folder.resolve((lab.isEmpty() ? WITHOUT_LAB : lab) + ".json");
+        return folder.resolve(lab + ".json");
     }
 
     /** The people come first, so that no lab is ever written before those whom it names. */
@@ -136,18 +147,21 @@ public final class GradeBook {
         for (var record : book.labs().values()) {
             texts.put(fileOf(record.lab()).getFileName().toString(), TextFiles.JSON.writeValueAsString(record));
         }
+        if (!book.strays().isEmpty()) {
+            texts.put(STRAYS, TextFiles.JSON.writeValueAsString(new Strays(LabRecord.SCHEMA, book.strays())));
+        }
         return texts;
     }
 
     /** Call it once. */
     public void save(Book book) throws IOException {
-        if (!textsIn(folder, OF_LAB + "|" + PEOPLE).equals(asRead)) {
+        if (!textsIn(folder, ALL).equals(asRead)) {
             throw new LabException(("%s has changed during this run, perhaps on another computer, where our lock doesn't reach. "
                 + "This run has changed no mark.%nRepeat this command; it keeps its test results.").formatted(folder));
         }
         // A guest who has no file anymore stays until the labs have been written.
         var withGuests = new People(Stream.concat(content.people().stream(), book.people().stream()).toList()).all();
-        var texts = texts(new Book(withGuests, book.labs(), book.corrections()));
+        var texts = texts(book.withPeople(withGuests));
         FullDisk.ruleOut(folder.getParent(), COPIES_OF_BOOK * texts.values().stream().mapToInt(String::length).sum()
             + BYTES_PER_PAGE * (book.people().size() + 2));
         for (var text : texts.entrySet()) {

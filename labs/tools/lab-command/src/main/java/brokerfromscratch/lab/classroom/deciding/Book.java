@@ -1,128 +1,86 @@
 package brokerfromscratch.lab.classroom.deciding;
 
-import brokerfromscratch.lab.classroom.platforms.Roster;
 import brokerfromscratch.lab.classroom.running.Grade;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The content of a grade book.
+ * The content of a grade book. It's immutable: a run makes a new one, with the steps of {@link NextBook}.
  *
  * <p><b>Invariant:</b> a run changes only the records of the labs that it grades.
  *
  * @param labs        by their names, such as {@code 02-segments}
+ * @param strays      the files whose lab isn't known, for example because they can't be read. They earn nothing
  * @param corrections as the last run has read them
  */
-public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<Corrections.Row> corrections) {
+public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<Version> strays,
+        List<Corrections.Row> corrections) {
+    public static final Book EMPTY = new Book(List.of(), Collections.emptySortedMap(), List.of(), List.of());
 
-    /**
-     * What the instructor has asked for.
-     *
-     * @param source       the folder or file that is graded
-     * @param labs         those that are graded
-     * @param countsTasks  for those of them in which something runs
-     * @param choosesTasks true if a lab chooses again which tasks it owns
-     * @param homework     null to leave that as it is
-     */
-    public record Request(String source, SortedSet<String> labs, Map<String, Boolean> countsTasks, boolean choosesTasks,
-        Boolean homework, boolean takesNewTeams, Roster roster) {}
-
+    /** Returns the book after a run that has given these grades. */
     public Book after(Request request, List<Grade> grades) {
-        var everybody = new People(people);
-        var newest = labs.values().stream().filter(each -> !each.lab().isEmpty()).mapToInt(LabRecord::position).max().orElse(0);
-        var isCurrent = request.labs.stream().allMatch(String::isEmpty) || request.labs.stream()
-            .anyMatch(lab -> !lab.isEmpty() && (!labs.containsKey(lab) || labs.get(lab).position() == newest));
-        var given = new TreeMap<Integer, List<String>>();
-        if (!request.roster.named().isEmpty()) {
-            everybody.enrol(request.roster.named(), isCurrent).forEach((row, key) -> given.put(key, row.teams()));
-            given.values().removeIf(List::isEmpty);
+        var next = new NextBook(this);
+        next.enrol(request.roster(), hasCurrentRoster(request));
+        request.labs().forEach(lab -> next.addRun(lab, request, grades));
+        next.replaceStrays(grades);
+        // Homework needs the teams of the lab that it was made for, so all labs have theirs before any signers are looked up.
+        for (var lab : request.labs()) {
+            next.findSigners(lab);
+            next.decideMarks(lab);
         }
-        var next = new TreeMap<>(labs);
-        for (var lab : andWithoutLab(request.labs)) {
-            var old = labs.getOrDefault(lab, new LabRecord(LabRecord.SCHEMA, lab, newest + 1, LabRecord.Options.NONE, List.of(),
-                new TreeMap<>(), List.of()));
-            var teams = !given.isEmpty() && (request.takesNewTeams || old.options().teams().isEmpty()) ? given
-                : labs.containsKey(lab) ? old.options().teams() : teamsOf(everybody);
-            next.put(lab, graded(old, request, teams, grades));
-        }
-        return decided(everybody, next, andWithoutLab(request.labs), given.isEmpty() ? teamsOf(everybody) : given);
-    }
-
-    /** Files whose lab isn't known have a record, too. Any run may find that they are gone. */
-    private static List<String> andWithoutLab(Collection<String> others) {
-        return Stream.concat(Stream.of(""), others.stream()).distinct().toList();
-    }
-
-    private LabRecord graded(LabRecord old, Request request, SortedMap<Integer, List<String>> teams, List<Grade> grades) {
-        var lab = old.lab();
-        var was = old.options();
-        var countsTasks = request.countsTasks.getOrDefault(lab, was.countsTasks());
-        var keepsTasks = Boolean.TRUE.equals(was.countsTasks()) && !request.choosesTasks;
-        var options = new LabRecord.Options(countsTasks, keepsTasks ? was.countsAfter() : labBefore(lab, request),
-            Objects.requireNonNullElse(request.homework, was.homework()), teams);
-        var isWithdrawn = Boolean.FALSE.equals(request.homework);
-        var kept = old.versions().stream().filter(each -> !(isWithdrawn && each.inherited() && each.grade().isLater()))
-            .filter(each -> !lab.isEmpty()
-                || grades.stream().noneMatch(now -> now.origin().folder().equals(each.grade().origin().folder()))).toList();
-        return old.deciding(kept).after(request.source, options, grades.stream().filter(each -> each.lab().equals(lab)).toList());
-    }
-
-    private String labBefore(String lab, Request request) {
-        var withResults = labs.values().stream().filter(each -> each.options().countsTasks() != null).map(LabRecord::lab);
-        return Stream.concat(withResults, request.countsTasks.keySet().stream()).filter(other -> other.compareTo(lab) < 0)
-            .max(Comparator.naturalOrder()).orElse("");
-    }
-
-    private static SortedMap<Integer, List<String>> teamsOf(People everybody) {
-        return new TreeMap<>(everybody.all().stream().filter(person -> person.standing() == Person.Standing.ENROLLED
-            && !person.teams().isEmpty()).collect(Collectors.toMap(Person::key, Person::teams)));
+        return next.finish();
     }
 
     /** Returns the book without one run of a lab. */
     public Book without(String lab, LabRecord.Run run) {
-        var next = new TreeMap<>(labs);
-        var record = labs.get(lab).without(run);
-        next.put(lab, record.deciding(record.versions()));
-        var hasOtherTeams = !record.options().teams().equals(labs.get(lab).options().teams());
-        return decided(new People(people), next, hasOtherTeams ? List.of(lab) : List.of(), teamsOf(new People(people)));
-    }
-
-    /** Homework counts for the teams of the lab that it was made for, or for the latest ones if that lab isn't graded yet. */
-    private Book decided(People everybody, SortedMap<String, LabRecord> next, List<String> graded,
-            Map<Integer, List<String>> latestTeams) {
-        var teams = new HashMap<String, Map<Integer, List<String>>>();
-        next.forEach((lab, record) -> teams.put(lab.replaceFirst("-.*", ""), record.options().teams()));
-        for (var record : graded.stream().filter(next::containsKey).map(next::get).toList()) {
-            var signers = new Signers(everybody, record.versions().stream().map(Version::grade).toList());
-            next.put(record.lab(), record.deciding(record.versions().stream().map(each -> each.inherited() ? each
-                : new Version(each.grade(), signers.of(each.grade(), each.people(),
-                    teams.getOrDefault(each.grade().week(), latestTeams)), each.run(), false)).toList()));
-        }
-        next.values().removeIf(record -> record.versions().isEmpty());
-        var signing = next.values().stream().flatMap(record -> record.versions().stream())
-            .flatMap(version -> version.people().stream()).collect(Collectors.toSet());
-        return new Book(everybody.all().stream()
-            .filter(person -> person.standing() != Person.Standing.GUEST || signing.contains(person.key())).toList(), next,
-            corrections);
+        var next = new NextBook(this);
+        next.takeBack(lab, run);
+        next.decideMarks(lab);
+        return next.finish();
     }
 
     public Book with(Corrections file) {
-        return new Book(people, labs, file.rowsFor(this));
+        return new Book(people, labs, strays, file.rowsFor(this));
     }
 
-    /** Returns the grade with the highest maximum in a lab. They differ if an instructor adds checks between two runs. */
-    public Optional<Grade> withMostPoints(String lab) {
-        return Stream.ofNullable(labs.get(lab)).flatMap(record -> record.rules().versions().stream()).map(Version::grade)
-            .filter(grade -> grade.maxCore() > 0).max(Comparator.comparingInt(grade -> grade.maxCore() + grade.maxOptional()));
+    public Book withPeople(List<Person> others) {
+        return new Book(others, labs, strays, corrections);
+    }
+
+    /** An instructor who goes back to an earlier lab may pass that week's roster, which is out of date. */
+    private boolean hasCurrentRoster(Request request) {
+        return request.labs().isEmpty() || request.labs().stream().anyMatch(this::isNewOrNewest);
+    }
+
+    private boolean isNewOrNewest(String lab) {
+        return !labs.containsKey(lab) || labs.get(lab).position() == newestPosition();
+    }
+
+    /** Returns the position of the lab that was added last, or 0 if there is none. */
+    int newestPosition() {
+        return labs.values().stream().mapToInt(LabRecord::position).max().orElse(0);
+    }
+
+    public Optional<LabRecord> lab(String name) {
+        return Optional.ofNullable(labs.get(name));
+    }
+
+    /** Returns the options of a lab, or the defaults if it hasn't been graded. */
+    public LabOptions optionsOf(String lab) {
+        return lab(lab).map(LabRecord::options).orElse(LabOptions.NONE);
+    }
+
+    /** Returns the versions of all labs. */
+    public Stream<Version> versions() {
+        return labs.values().stream().flatMap(lab -> lab.versions().stream());
+    }
+
+    /** Returns true if a hand-in file with this cover sheet has been graded in the lab that it was made for. */
+    public boolean hasGraded(String labNumber, String signed, String time) {
+        return versions().map(Version::grade).anyMatch(grade -> grade.isForItsLab() && grade.labNumber().equals(labNumber)
+            && signed.equals(grade.origin().signed()) && time.equals(grade.origin().time()));
     }
 }

@@ -70,7 +70,7 @@ public final class Corrections {
         var points = sheet.cell(cells, Column.POINTS).replace(',', '.');
         require(points.matches("\\d{1,6}(\\.\\d+)?"), line, "the points must be a number, such as 0 or 1.5");
         var row = new Row(fitting.getFirst().key(), lab.get(), new BigDecimal(points), remark);
-        book.withMostPoints(row.lab).map(grade -> grade.maxCore() + grade.maxOptional()).ifPresent(max ->
+        book.lab(row.lab).map(Maximum::of).filter(Maximum::isKnown).map(Maximum::total).ifPresent(max ->
             require(row.points.compareTo(BigDecimal.valueOf(max)) <= 0, line,
                 "lab %s has only %d points".formatted(row.lab, max)));
         return row;

@@ -39,18 +39,27 @@ public record Marks(List<Version> versions, boolean withHomework) {
         return best;
     }
 
+    /** Returns the versions that can be somebody's mark in this lab. */
+    List<Version> competing() {
+        return versions.stream().filter(each -> each.grade().isForItsLab() || each.inherited() || isHomework(each)).toList();
+    }
+
+    private boolean isHomework(Version version) {
+        return withHomework && version.grade().isLater();
+    }
+
     private boolean countsFor(int person, Version version) {
         if (version.grade().isForItsLab() || version.inherited()) {
             return true;
         }
-        return withHomework && version.grade().isLater() && newPartners(person, version).isEmpty();
+        return isHomework(version) && newPartners(person, version).isEmpty();
     }
 
     /**
      * Returns the person's partners, in this later file or in one before it, who had handed in this lab, but never with them.
      * Their answers stay in the person's project even after the pair has parted.
      */
-    public List<Integer> newPartners(int person, Version later) {
+    List<Integer> newPartners(int person, Version later) {
         var upToThen = versions.stream().filter(each -> each.grade().isLater() && each.people().contains(person)
             && each.grade().origin().madeFor().compareTo(later.grade().origin().madeFor()) < 0);
         return Stream.concat(upToThen, Stream.of(later)).flatMap(each -> each.people().stream()).distinct()

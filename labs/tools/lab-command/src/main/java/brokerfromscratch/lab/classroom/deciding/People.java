@@ -60,6 +60,17 @@ public final class People {
         return byKey.values().stream().anyMatch(person -> person.standing() != Person.Standing.GUEST);
     }
 
+    /** Returns the teams of those who are in the class, by person. */
+    SortedMap<Integer, List<String>> teams() {
+        return new TreeMap<>(all().stream().filter(person -> person.standing() == Person.Standing.ENROLLED)
+            .filter(person -> !person.teams().isEmpty()).collect(Collectors.toMap(Person::key, Person::teams)));
+    }
+
+    /** Returns these people's first keys, each once. Two keys mean one person if a roster has merged them. */
+    List<Integer> firstKeys(List<Integer> keys) {
+        return keys.stream().map(key -> get(key).key()).distinct().toList();
+    }
+
     public Person addGuest(String name, String canvasId) {
         return put(new Person(List.of(nextKey()), name, "", canvasId, List.of(), List.of(), List.of(), Person.Standing.GUEST));
     }

@@ -7,34 +7,25 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Turns a saved grade into the one that counts, which depends on whether its lab counts solved tasks or checks. A hand-in also
- * has the tasks of all earlier labs, so a lab owns those that follow the lab before it in the grade book:
- *
- * <pre>
- *   labs in the book   tasks that count in lab 33
- *   33                 those of labs 31 to 33
- *   31, 32, 33         those of lab 33
- * </pre>
- */
+/** Turns a saved grade into the one that counts, which depends on whether its lab counts solved tasks or checks. */
 public final class TaskMarks {
 
     private TaskMarks() {}
 
-    public static Grade of(Grade saved, LabRecord.Options options) {
-        if (Boolean.TRUE.equals(options.countsTasks())) {
-            return saved.hasResults() ? byTasks(saved, options.countsAfter()) : saved;
+    public static Grade of(Grade saved, LabOptions options) {
+        if (options.counting() == Counting.TASKS) {
+            return saved.hasResults() ? byTasks(saved, options.ownedTasks()) : saved;
         }
         return saved.state() != Grade.State.BY_TASKS ? saved
             : saved.showing(Grade.State.NOT_GRADED, List.of("its checks haven't run; grade it again with --no-tasks"), List.of());
     }
 
-    private static Grade byTasks(Grade grade, String previous) {
+    private static Grade byTasks(Grade grade, OwnedTasks owned) {
         if (grade.tasks().isEmpty()) {
             return grade.showing(Grade.State.NOT_GRADED, List.of("an earlier release graded it without tasks; grade it again"),
                 List.of());
         }
-        var counted = grade.tasks().stream().filter(task -> task.lab().compareTo(previous) > 0).toList();
+        var counted = grade.tasks().stream().filter(owned::includes).toList();
         var unjudged = counted.stream().filter(task -> !task.state().isJudged()).toList();
         var state = unjudged.isEmpty() ? Grade.State.BY_TASKS : Grade.State.NOT_GRADED;
         return grade.showing(grade.state() == Grade.State.RUN_AGAIN ? grade.state() : state,

@@ -174,9 +174,14 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
         return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted);
     }
 
+    /** Returns false for a stray file, whose lab isn't known. */
+    public boolean hasLab() {
+        return !lab.isEmpty();
+    }
+
     /** Returns {@code 02}, or an empty text if the lab isn't known. */
     public String labNumber() {
-        return lab.isEmpty() ? "" : lab.substring(0, 2);
+        return hasLab() ? lab.substring(0, 2) : "";
     }
 
     /** Returns the number of the lab that the file was made for. A clone names none, so it's the lab that it was graded for. */
@@ -186,12 +191,12 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
 
     @JsonIgnore
     public boolean isForItsLab() {
-        return lab.isEmpty() || week().equals(labNumber());
+        return !hasLab() || week().equals(labNumber());
     }
 
     @JsonIgnore
     public boolean isLater() {
-        return !lab.isEmpty() && week().compareTo(labNumber()) > 0;
+        return hasLab() && week().compareTo(labNumber()) > 0;
     }
 
     /** Returns true if there was nothing to check. */

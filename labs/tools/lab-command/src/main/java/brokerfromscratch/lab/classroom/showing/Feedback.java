@@ -5,6 +5,7 @@ import static brokerfromscratch.lab.classroom.showing.TableEscapes.html;
 
 import brokerfromscratch.lab.LocalPaths;
 import brokerfromscratch.lab.classroom.common.TextFiles;
+import brokerfromscratch.lab.classroom.deciding.LabRecord;
 import brokerfromscratch.lab.classroom.running.Grade;
 import brokerfromscratch.lab.course.Course;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class Feedback {
 
     /** Returns how the points come about, as HTML. */
     String rules() {
-        var byTasks = term.labs().stream().filter(lab -> !term.tasksCountedIn(lab).isEmpty()).map(lab -> lab.substring(0, 2))
+        var byTasks = term.labs().stream().filter(lab -> !term.tasksCountedIn(lab).isEmpty()).map(LabRecord::numberOf)
             .toList();
         return byTasks.isEmpty() ? CHECKS : "In %s, %s%s".formatted(Course.inWords(byTasks), TASKS,
             byTasks.size() == term.labs().size() ? "" : " In the other labs, the checks count. " + CHECKS);
@@ -79,10 +80,8 @@ public final class Feedback {
     void writeTo(OutputFiles out) throws IOException {
         var pages = new TreeMap<String, String>();
         for (var person : term.everybody()) {
-            var labs = Stream.concat(term.labs().stream(), term.marksOf(person).stream().map(row -> row.grade().lab()))
-                .distinct();
             pages.put(pageOf(person), TableEscapes.page("Feedback for " + person,
-                "<p>" + total(person) + rules() + "</p>\n" + each(labs.toList(), lab -> section(person, lab))));
+                "<p>" + total(person) + rules() + "</p>\n" + each(term.labs(), lab -> section(person, lab)) + strays(person)));
         }
         // First, because an old name may differ from a new one only in case, and then be the same file.
         for (var old : out.feedbackPages()) {
@@ -98,7 +97,7 @@ public final class Feedback {
     private String total(String person) {
         var core = term.core(person);
         var optional = term.optional(person);
-        var isPartial = term.marksOf(person).stream().anyMatch(row -> row.grade().countsTasks() && !row.isFinal());
+        var isPartial = term.marksOf(person).stream().anyMatch(row -> row.grade().countsTasks() && !row.entry().isFinal());
         return (isPartial ? "<b>Some of your tasks couldn't be judged, so this total isn't final.</b> " : "")
             + "You have <b>%s</b> core points (%d %%)%s. ".formatted(core.inWords(), core.percent(),
             optional.max() == 0 ? "" : ", and " + optional.inWords() + " optional points");
@@ -107,21 +106,26 @@ public final class Feedback {
     /** Returns the part of a person's page that is about one lab. */
     String section(String person, String lab) {
         var mark = term.counted(person, lab);
-        var correction = mark.map(Term.Row::correction).map(it -> "<p>Your instructor has set this mark to <b>%s</b>. %s</p>\n"
-            .formatted(it.core().plus(it.optional()).inWords(), html(it.remark())));
-        return "<h2>" + (lab.isEmpty() ? "Without a lab" : "Lab " + html(lab)) + "</h2>\n" + correction.orElse("")
+        var correction = mark.flatMap(row -> row.entry().correction()).map(it ->
+            "<p>Your instructor has set this mark to <b>%s</b>. %s</p>\n".formatted(it.total().inWords(), html(it.remark())));
+        return "<h2>Lab " + html(lab) + "</h2>\n" + correction.orElse("")
             + mark.filter(row -> !row.grade().origin().equals(Grade.Origin.NONE)).map(this::results)
                 .orElse(correction.isPresent() ? "" : "<p>No file of yours counts in this lab.</p>\n");
     }
 
-    private String results(Term.Row row) {
+    private String strays(String person) {
+        return each(term.marksOf(person).stream().filter(row -> !row.grade().hasLab()).toList(),
+            row -> "<h2>Without a lab</h2>\n" + results(row));
+    }
+
+    private String results(Row row) {
         var grade = row.grade();
         var steps = each(GradeTable.steps(List.of(row)), step -> "<tr><th scope=\"row\">%s</th>%s<td>%s</td></tr>\n"
             .formatted(GradeTable.title(step) + (grade.stretch().contains(step) ? "<small>optional</small>" : ""),
                 TableEscapes.cell(grade.scores().get(step).asPoints()), html(grade.scores().get(step).title())));
         var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).map(paths).toList();
         return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(
-            (row.correction() == null ? "" : "Before that: ")
+            (row.entry().isCorrected() ? "Before that: " : "")
                 + (grade.total().isEmpty() ? grade.state().inWords() : grade.inParts()),
             html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + html(remark) + "</li>\n"))
             + TaskTable.ofPerson(grade, paths);

@@ -55,7 +55,7 @@ record FeedbackZip(Term term, Feedback feedback, Imports imports, Terminal termi
         var readers = new TreeMap<String, List<String>>();
         var isMoodle = platform == Sender.Platform.MOODLE;
         var latest = new HashMap<String, Version>();                // by the sender's id
-        imports.sent(lab).stream().filter(each -> senderOf(each).platform() == platform)
+        term.book().labs().get(lab).uploads().stream().filter(each -> senderOf(each).platform() == platform)
             .filter(each -> !(isMoodle ? senderOf(each).id() : senderOf(each).upload()).isEmpty())
             .forEach(each -> latest.merge(senderOf(each).id(), each, BinaryOperator.maxBy(Comparator.comparing(
                 version -> isMoodle ? BigInteger.ZERO : new BigInteger(senderOf(version).upload())))));
@@ -81,7 +81,7 @@ record FeedbackZip(Term term, Feedback feedback, Imports imports, Terminal termi
             terminal.tell("hand back", "%s have different marks or remarks in %s, so give each their own page",
                 String.join(" & ", people), lab);
         }
-        var hasMark = term.counted(people.getFirst(), lab).filter(row -> !row.status().equals("missing")).isPresent();
+        var hasMark = term.counted(people.getFirst(), lab).filter(row -> !row.entry().isMissing()).isPresent();
         return sections.size() > 1 || !hasMark ? Optional.empty() : Optional.of(TableEscapes.page("Feedback for "
             + String.join(" & ", people), "<p>" + feedback.rules() + "</p>\n" + sections.getFirst()).getBytes(UTF_8));
     }

@@ -25,14 +25,16 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
 
     public void tell(Path out, Repository repository) {
         var files = grades.stream().map(Grade::origin).collect(Collectors.toSet());
-        Predicate<Term.Row> isGraded = row -> labs.contains(row.grade().lab());
+        Predicate<Row> isGraded = row -> row.grade().hasLab() ? labs.contains(row.grade().lab())
+            : files.contains(row.grade().origin());
         var isNew = isGraded.and(row -> files.contains(row.grade().origin()));
         grades.stream().collect(Collectors.groupingBy(Grade::state, TreeMap::new, Collectors.counting()))
             .forEach(this::tellCount);
         labs.forEach(lab -> tellWho("missing", lab + ": ", row -> row.grade().lab().equals(lab)
-            && row.status().equals("missing")));
+            && row.entry().isMissing()));
         term.rows().stream().filter(isGraded.and(row -> !row.countsFor().isEmpty() || isNew.test(row) && row.people().isEmpty()))
-            .forEach(row -> row.credit().doubts().forEach(doubt -> terminal.tell("unclear", "%s: %s", fileOf(row), doubt)));
+            .forEach(row -> row.entry().credit().doubts()
+                .forEach(doubt -> terminal.tell("unclear", "%s: %s", fileOf(row), doubt)));
         tellSameNames(isNew);
         tellWho("pairs", "", isNew.and(row -> row.people().size() > 1));
         tellWho("copies", "notes on ", isNew.and(row -> !row.copies().isEmpty()));
@@ -40,7 +42,7 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
         if (term.rows().stream().anyMatch(isNew.and(row -> row.grade().countsTasks()))) {
             terminal.tell("", SameAsOurs.CAUTION);
         }
-        term.rows().stream().filter(isGraded.and(row -> row.correction() != null))
+        term.rows().stream().filter(isGraded.and(row -> row.entry().isCorrected()))
             .forEach(row -> terminal.tell("corrected", "%s, %s: %s", row.name(), row.grade().lab(), row.result()));
         tellRoster();
         tellWhatCounts();
@@ -53,14 +55,14 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
         terminal.tell("feedback", "%s", repository.show(out.resolve(Feedback.FOLDER)));
     }
 
-    private static String fileOf(Term.Row row) {
+    private static String fileOf(Row row) {
         return row.grade().origin().file();
     }
 
     /** Without a roster or a platform, only a typed name says that several files are one person's. */
-    private void tellSameNames(Predicate<Term.Row> isNew) {
-        term.rows().stream().filter(isNew.and(row -> row.people().size() == 1 && row.credit().senders().isEmpty()
-                && row.correction() == null && term.person(row.name()).standing() == Person.Standing.GUEST))
+    private void tellSameNames(Predicate<Row> isNew) {
+        term.rows().stream().filter(isNew.and(row -> row.people().size() == 1 && row.entry().credit().senders().isEmpty()
+                && !row.entry().isCorrected() && term.person(row.name()).standing() == Person.Standing.GUEST))
             .collect(Collectors.groupingBy(row -> List.of(row.name(), row.grade().lab(), row.grade().week()), LinkedHashMap::new,
                 Collectors.counting())).forEach((key, count) -> {
                     if (count > 1) {
@@ -95,7 +97,7 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
         }
     }
 
-    private void tellWhoWrote(Term.Row row) {
+    private void tellWhoWrote(Row row) {
         var grade = row.grade();
         if (grade.taskScore().isPresent()) {
             terminal.tell("tasks", "%s, %s: %s%s", String.join(" & ", row.countsFor()), grade.lab(),
@@ -105,7 +107,7 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
         if (!grade.ourShare().isEmpty() && !grade.ourShare().startsWith(Grade.AROUND_TASKS)) {
             terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), grade.ourShare());
         }
-        if (!row.isFinal()) {
+        if (!row.entry().isFinal()) {
             terminal.tell("no mark", "%s (%s): %s", row.name(), fileOf(row), grade.firstFailure());
         }
     }
@@ -130,8 +132,8 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
         }
     }
 
-    private void tellWho(String about, String heading, Predicate<Term.Row> which) {
-        var names = term.rows().stream().filter(which).map(Term.Row::name).distinct().toList();
+    private void tellWho(String about, String heading, Predicate<Row> which) {
+        var names = term.rows().stream().filter(which).map(Row::name).distinct().toList();
         if (!names.isEmpty()) {
             terminal.tell(about, "%s%s", heading, String.join("; ", names));
         }

@@ -4,6 +4,7 @@ import static brokerfromscratch.lab.classroom.showing.TableEscapes.each;
 import static brokerfromscratch.lab.classroom.showing.TableEscapes.html;
 
 import brokerfromscratch.lab.classroom.common.Points;
+import brokerfromscratch.lab.classroom.deciding.Entry;
 import brokerfromscratch.lab.classroom.running.Grade;
 import java.io.IOException;
 import java.util.Comparator;
@@ -34,26 +35,26 @@ public record GradeTable(Term term, Feedback feedback) {
     }
 
     /** Returns the columns that identify a row, in a map to which more can be added. */
-    static Map<String, Function<Term.Row, Object>> firstColumns() {
-        var columns = new LinkedHashMap<String, Function<Term.Row, Object>>();
-        columns.put("name", Term.Row::name);
+    static Map<String, Function<Row, Object>> firstColumns() {
+        var columns = new LinkedHashMap<String, Function<Row, Object>>();
+        columns.put("name", Row::name);
         columns.put("file", row -> row.grade().origin().file());
         columns.put("handed in", row -> row.grade().origin().time());
         columns.put("lab", row -> row.grade().lab());
-        columns.put("status", Term.Row::status);
+        columns.put("status", Row::status);
         return columns;
     }
 
     private String csv() {
         var columns = firstColumns();
         columns.put("green steps", row -> row.grade().greenSteps());
-        putPoints(columns, "points", Term.Row::total);
+        putPoints(columns, "points", row -> row.entry().total());
         steps(term.rows()).forEach(step ->
             columns.put(title(step), row -> row.grade().score(step).map(Grade.Score::points).orElse(null)));
         columns.put("first failure", row -> row.grade().firstFailure());
-        columns.put("notes", Term.Row::notes);
-        putPoints(columns, "core points", Term.Row::core);
-        putPoints(columns, "optional points", Term.Row::optional);
+        columns.put("notes", Row::notes);
+        putPoints(columns, "core points", row -> row.entry().core());
+        putPoints(columns, "optional points", row -> row.entry().optional());
         columns.put("counts for", row -> String.join(" & ", row.countsFor()));
         return TableEscapes.csv(term.rows(), columns);
     }
@@ -72,14 +73,14 @@ public record GradeTable(Term term, Feedback feedback) {
         columns.put("total", person -> term.total(person).value());
         columns.put("max points", person -> term.total(person).max());
         labs.forEach(lab -> columns.put(lab,
-            person -> term.counted(person, lab).flatMap(Term.Row::total).map(Points::value).orElse(null)));
-        columns.put("missing", person -> labsIn(labs, person, List.of("missing")));
-        columns.put("not graded", person -> labsIn(labs, person, List.of("not graded", "run again")));
+            person -> term.counted(person, lab).flatMap(row -> row.entry().total()).map(Points::value).orElse(null)));
+        columns.put("missing", person -> labsIn(person, mark -> mark.map(Entry::isMissing).orElse(true)));
+        columns.put("not graded", person -> labsIn(person, mark -> mark.isPresent() && !mark.get().isFinal()));
         columns.put("feedback", feedback::pageOf);
         putPoints(columns, "core points", person -> Optional.of(term.core(person)));
         putPoints(columns, "optional points", person -> Optional.of(term.optional(person)));
         columns.put("core percent", person -> term.core(person).percent());
-        columns.put("copies", person -> notesOf(person, Term.Row::copies));
+        columns.put("copies", person -> notesOf(person, Row::copies));
         columns.put("notes", this::notesInTotals);
         if (countsTasks()) {
             columns.put("same as ours", person -> term.sameAsOurs(person).count());
@@ -91,9 +92,8 @@ public record GradeTable(Term term, Feedback feedback) {
         return term.rows().stream().anyMatch(row -> row.grade().countsTasks());
     }
 
-    private String labsIn(List<String> labs, String person, List<String> states) {
-        return labs.stream()
-            .filter(lab -> states.contains(term.counted(person, lab).map(Term.Row::status).orElse("missing")))
+    private String labsIn(String person, Predicate<Optional<Entry>> hasSuchMark) {
+        return term.labs().stream().filter(lab -> hasSuchMark.test(term.counted(person, lab).map(Row::entry)))
             .collect(Collectors.joining(" "));
     }
 
@@ -108,6 +108,7 @@ public record GradeTable(Term term, Feedback feedback) {
 
     private String totals() {
         var labs = term.labs();
+        var totals = term.results().totals();
         return """
             <h2>Totals</h2>
             <p>Each point counts the same, so a lab with many checks outweighs one with a few tasks.
@@ -118,16 +119,16 @@ public record GradeTable(Term term, Feedback feedback) {
             <tbody>
             %s</tbody>
             </table></div>
-            """.formatted(term.maxCore(_ -> true), term.maxOptional(), term.maxCore(_ -> true) + term.maxOptional(),
+            """.formatted(totals.maxCore(), totals.maxOptional(), totals.maxCore() + totals.maxOptional(),
             each(labs, lab -> "<th>" + html(lab) + "<small>%s</small><small>share: %d %%</small></th>"
-                .formatted(term.tasksCountedIn(lab).isEmpty() ? "core" : "tasks", term.sharePercent(lab))),
+                .formatted(term.tasksCountedIn(lab).isEmpty() ? "core" : "tasks", totals.sharePercent(lab))),
             each(term.everybody(), person -> totalsOf(person, labs)))
             + (countsTasks() ? "<p>" + SameAsOurs.CAUTION + "</p>\n" : "");
     }
 
     private String totalsOf(String person, List<String> labs) {
         var core = term.core(person);
-        var copies = notesOf(person, Term.Row::copies);
+        var copies = notesOf(person, Row::copies);
         return """
             <tr><th scope="row"><a href="%s">%s</a></th><td><b>%s</b> (%d %%)</td><td>%s</td><td>%s%s%s</td>
               %s<td>%s<small>%s</small></td></tr>
@@ -138,23 +139,24 @@ public record GradeTable(Term term, Feedback feedback) {
             html(copies), html(notesInTotals(person)));
     }
 
-    private static String cell(Term.Row row) {
-        return row.core().map(points -> row.isFinal() && row.correction() == null ? TableEscapes.cell(points)
+    private static String cell(Row row) {
+        var isPlain = row.entry().isFinal() && !row.entry().isCorrected();
+        return row.entry().core().map(points -> isPlain ? TableEscapes.cell(points)
             : "<td>" + points.inWords() + TaskTable.small(row.status()) + "</td>").orElse("<td>" + row.status() + "</td>");
     }
 
     private String notesInTotals(String person) {
-        return notesOf(person, row -> row.countsFor().contains(person) ? Term.notesInTotals(row) : "");
+        return notesOf(person, row -> row.countsFor().contains(person) ? row.notesInTotals() : "");
     }
 
-    private String notesOf(String person, Function<Term.Row, String> kind) {
+    private String notesOf(String person, Function<Row, String> kind) {
         return term.rowsOf(person).stream().filter(row -> !kind.apply(row).isEmpty())
-            .map(row -> (row.grade().lab().isEmpty() ? "" : row.grade().lab() + ": ") + kind.apply(row)).distinct()
+            .map(row -> (row.grade().hasLab() ? row.grade().lab() + ": " : "") + kind.apply(row)).distinct()
             .collect(Collectors.joining(" "));
     }
 
-    private static String table(List<Term.Row> rows) {
-        var lab = rows.get(0).grade().lab();
+    private static String table(List<Row> rows) {
+        var first = rows.getFirst().grade();
         var steps = steps(rows);
         return """
             <h2>%s</h2>
@@ -163,31 +165,31 @@ public record GradeTable(Term term, Feedback feedback) {
             <tbody>
             %s</tbody>
             </table></div>
-            """.formatted(lab.isEmpty() ? "Without a lab" : "Lab " + html(lab),
+            """.formatted(first.hasLab() ? "Lab " + html(first.lab()) : "Without a lab",
             each(steps, step -> "<th>%s<small>%d green</small></th>".formatted(title(step),
                 people(rows, row -> row.grade().score(step).filter(Grade.Score::isGreen).isPresent()))),
             each(rows, row -> row(row, steps))) + TaskTable.ofClass(rows);
     }
 
     /** Returns how many people have such a row as their result. */
-    static int people(List<Term.Row> rows, Predicate<Term.Row> which) {
+    static int people(List<Row> rows, Predicate<Row> which) {
         return rows.stream().filter(which).mapToInt(row -> row.countsFor().size()).sum();
     }
 
-    private static String row(Term.Row row, List<Integer> steps) {
+    private static String row(Row row, List<Integer> steps) {
         var grade = row.grade();
         return """
             <tr><th scope="row">%s<small>%s</small><small>%s</small></th><td>%s</td><td><b>%s</b></td><td>%s</td>
               %s<td>%s<small>%s</small></td></tr>
             """.formatted(html(row.name()), html(grade.origin().file()), html(grade.origin().time()),
             row.status() + (row.countsFor().isEmpty() ? "<small>doesn't count</small>" : ""),
-            row.core().map(Points::inWords).orElse(""), row.optional().map(Points::inWords).orElse(""),
+            row.entry().core().map(Points::inWords).orElse(""), row.entry().optional().map(Points::inWords).orElse(""),
             each(steps, step -> grade.score(step).map(Grade.Score::asPoints).map(TableEscapes::cell).orElse("<td></td>")),
             html(grade.firstFailure()), html(row.notes()));
     }
 
     /** Returns the steps in these rows, with the moment last. */
-    static List<Integer> steps(List<Term.Row> rows) {
+    static List<Integer> steps(List<Row> rows) {
         return rows.stream().flatMap(row -> row.grade().scores().keySet().stream()).distinct()
             .sorted(Comparator.comparing(step -> step == Grade.MOMENT ? Integer.MAX_VALUE : step)).toList();
     }

@@ -2,7 +2,6 @@ package brokerfromscratch.lab.classroom.showing;
 
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.classroom.common.Points;
-import brokerfromscratch.lab.classroom.deciding.Version;
 import brokerfromscratch.lab.classroom.platforms.Export;
 import brokerfromscratch.lab.classroom.platforms.Moodle;
 import brokerfromscratch.lab.classroom.platforms.Roster;
@@ -50,22 +49,17 @@ record Imports(Term term, Roster roster, boolean withOptional, OutputFiles out, 
     }
 
     private Optional<Export.Assignment> assignmentOf(String lab) {
-        var max = term.book().withMostPoints(lab).map(grade -> grade.maxCore() + (withOptional ? grade.maxOptional() : 0));
-        var senders = sent(lab).stream().map(version -> version.grade().origin().sender()).toList();
-        return roster.export().flatMap(export -> export.assignmentOf(lab, max.orElse(1), senders));
-    }
-
-    /** Returns the versions that were sent to this lab's own assignment. */
-    List<Version> sent(String lab) {
-        return term.book().labs().get(lab).versions().stream()
-            .filter(each -> each.grade().isForItsLab() && !each.credit().senders().isEmpty()).toList();
+        var maximum = term.results().maximum(lab);
+        var max = Math.max(1, withOptional ? maximum.total() : maximum.core());
+        var senders = term.book().labs().get(lab).uploads().stream().map(version -> version.grade().origin().sender()).toList();
+        return roster.export().flatMap(export -> export.assignmentOf(lab, max, senders));
     }
 
     /** Returns the name of each row's person. An anonymous worksheet has only the numbers or groups of the senders. */
     Map<Roster.Row, String> peopleIn(String lab) {
         var known = term.people().find(roster.named());
         var found = new LinkedHashMap<Roster.Row, String>();
-        var sent = sent(lab);
+        var sent = term.book().labs().get(lab).uploads();
         for (var row : roster.rows()) {
             if (known.containsKey(row)) {
                 found.put(row, term.nameOf(known.get(row).key()));
@@ -117,9 +111,7 @@ record Imports(Term term, Roster roster, boolean withOptional, OutputFiles out, 
         return out.pathOf(name);
     }
 
-    /** A correction can't be scaled while no file of its lab could be graded, because the maximum isn't known then. */
     private Optional<Points> pointsOf(String person, String lab) {
-        return term.counted(person, lab).filter(Term.Row::isFinal).flatMap(withOptional ? Term.Row::total : Term.Row::core)
-            .filter(points -> points.max() > 0);
+        return term.counted(person, lab).flatMap(row -> row.entry().forPlatform(withOptional));
     }
 }

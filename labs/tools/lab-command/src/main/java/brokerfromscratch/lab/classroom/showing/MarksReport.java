@@ -4,12 +4,12 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.classroom.collecting.Submission;
 import brokerfromscratch.lab.classroom.common.Names;
 import brokerfromscratch.lab.classroom.deciding.Book;
+import brokerfromscratch.lab.classroom.deciding.Correction;
 import brokerfromscratch.lab.classroom.deciding.Corrections;
-import brokerfromscratch.lab.classroom.deciding.Version;
+import brokerfromscratch.lab.classroom.deciding.Homework;
+import brokerfromscratch.lab.classroom.deciding.LabRecord;
 import brokerfromscratch.lab.classroom.running.Grade;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.tasks.TaskResult;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,8 +41,7 @@ public record MarksReport(Term term, Terminal terminal) {
                     terminal.tell("changed", "%s, %s: from %s to %s", now.or(() -> was).orElseThrow(), lab, inWords(old),
                         inWords(mark));
                 }
-                if (!inWords(old).equals(inWords(mark)) || !old.map(Term.Row::correction)
-                        .equals(mark.map(Term.Row::correction))) {
+                if (!inWords(old).equals(inWords(mark)) || !correctionIn(old).equals(correctionIn(mark))) {
                     changed.add(lab);
                 }
             }
@@ -50,8 +49,12 @@ public record MarksReport(Term term, Terminal terminal) {
         return changed;
     }
 
-    private static String inWords(Optional<Term.Row> mark) {
-        return mark.map(row -> row.result() + row.optional().filter(points -> points.value().signum() > 0)
+    private static Optional<Correction> correctionIn(Optional<Row> mark) {
+        return mark.flatMap(row -> row.entry().correction());
+    }
+
+    private static String inWords(Optional<Row> mark) {
+        return mark.map(row -> row.result() + row.entry().optional().filter(points -> points.value().signum() > 0)
             .map(points -> " (" + points.value() + " optional)").orElse("")).orElse("missing");
     }
 
@@ -62,13 +65,10 @@ public record MarksReport(Term term, Terminal terminal) {
      */
     public static void tellOtherFiles(List<Submission> others, CourseLab graded, Book book, UnaryOperator<String> command,
             Terminal terminal) {
-        var known = book.labs().values().stream().flatMap(lab -> lab.versions().stream()).map(Version::grade)
-            .filter(Grade::isForItsLab).map(grade -> List.of(grade.week(), grade.origin().signed(), grade.origin().time()))
-            .collect(Collectors.toSet());
         others.stream().collect(Collectors.groupingBy(each -> each.madeFor().orElse(""), TreeMap::new, Collectors.toList()))
             .forEach((lab, files) -> {
                 var uncounted = files.stream()
-                    .filter(each -> !known.contains(List.of(lab, each.sheet().name(), each.sheet().time()))).toList();
+                    .filter(each -> !book.hasGraded(lab, each.sheet().name(), each.sheet().time())).toList();
                 uncounted.forEach(each -> terminal.tell("other lab", "%s (%s) doesn't count in lab %s: %s", each.file(),
                     each.who(), graded.lab(), lab.isEmpty() ? each.rejection() : "it was made for lab " + lab));
                 if (uncounted.isEmpty()) {
@@ -85,46 +85,35 @@ public record MarksReport(Term term, Terminal terminal) {
     /** Names the labs that own the same tasks, and those in which a file of this run would earn more as homework. */
     public void tellOtherLabs(List<Grade> run, UnaryOperator<String> command) {
         var origins = run.stream().map(Grade::origin).collect(Collectors.toSet());
-        var sent = term.book().labs().values().stream().flatMap(lab -> lab.versions().stream())
-            .filter(version -> origins.contains(version.grade().origin())).toList();
+        var sent = term.book().versions().filter(version -> origins.contains(version.grade().origin())).toList();
         for (var lab : term.labs()) {
-            var tasks = term.tasksCountedIn(lab);
-            var earlier = term.labs().stream()
-                .filter(other -> !other.equals(lab) && tasks.stream().anyMatch(task -> other.startsWith(task.lab()))).toList();
-            if (!earlier.isEmpty()) {
-                terminal.tell("overlap", "%s keeps its marks, which include the tasks of %s.", lab,
-                    String.join(" and ", earlier));
-                terminal.tell("", "The totals count each task once. To take them out of %s, grade it again with --tasks.", lab);
-            }
-            var later = sent.stream().filter(each -> each.grade().week().compareTo(lab.substring(0, 2)) > 0).toList();
-            if (tellHomework(lab, later) && !later.stream().allMatch(each -> each.grade().lab().equals(lab))) {
-                terminal.tell("", "To credit the homework: %s", command.apply("--lab " + lab.substring(0, 2) + " --homework"));
+            tellOverlap(lab);
+            var homework = Homework.among(sent, lab, term.results());
+            homework.stream().map(each -> line(each, lab)).distinct()
+                .forEach(line -> terminal.tell(line.about, "%s", line.text));
+            if (homework.stream().anyMatch(each -> each.newPartners().isEmpty() && !each.file().lab().equals(lab))) {
+                terminal.tell("", "To credit the homework: %s",
+                    command.apply("--lab " + LabRecord.numberOf(lab) + " --homework"));
             }
         }
     }
 
-    private boolean tellHomework(String lab, List<Version> later) {
-        var rules = term.book().labs().get(lab).rules();
-        var owned = term.tasksCountedIn(lab).stream().map(TaskResult::id).toList();
-        var lines = new LinkedHashSet<List<String>>();
-        for (var version : later) {
-            var solved = version.grade().tasks().stream().filter(task -> task.isSolved() && owned.contains(task.id())).count();
-            for (var key : version.people()) {
-                var name = term.nameOf(key);
-                var mark = term.counted(name, lab);
-                var points = version.grade().lab().equals(lab) && owned.isEmpty() ? version.grade().rank() : solved;
-                if (points > mark.map(row -> row.grade().rank()).orElse(0) && points > 0
-                        && mark.map(Term.Row::correction).isEmpty()) {
-                    var partners = term.namesOf(rules.newPartners(key, version));
-                    lines.add(partners.isEmpty() ? List.of("homework", "%s, %s: %s earns %d".formatted(name, lab,
-                        version.grade().origin().file(), points)) : List.of("partner",
-                            ("%s, %s: %s doesn't count, because %s had "
-                        + "handed in that lab without them. To give points, use %s").formatted(name, lab,
-                        version.grade().origin().file(), String.join(" and ", partners), Corrections.FILE)));
-                }
-            }
+    private void tellOverlap(String lab) {
+        var inside = term.results().totals().labsInside(lab);
+        if (!inside.isEmpty()) {
+            terminal.tell("overlap", "%s keeps its marks, which include the tasks of %s.", lab, String.join(" and ", inside));
+            terminal.tell("", "The totals count each task once. To take them out of %s, grade it again with --tasks.", lab);
         }
-        lines.forEach(line -> terminal.tell(line.getFirst(), "%s", line.getLast()));
-        return lines.stream().anyMatch(line -> line.getFirst().equals("homework"));
+    }
+
+    private record Line(String about, String text) {}
+
+    private Line line(Homework homework, String lab) {
+        var file = "%s, %s: %s".formatted(term.nameOf(homework.person()), lab, homework.file().origin().file());
+        if (homework.newPartners().isEmpty()) {
+            return new Line("homework", file + " earns " + homework.points());
+        }
+        return new Line("partner", "%s doesn't count, because %s had handed in that lab without them. To give points, use %s"
+            .formatted(file, String.join(" and ", term.namesOf(homework.newPartners())), Corrections.FILE));
     }
 }

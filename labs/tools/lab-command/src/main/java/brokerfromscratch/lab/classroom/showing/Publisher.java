@@ -56,7 +56,7 @@ public record Publisher(GradeBook stored, OutputFiles files, Options options, Te
                 new FeedbackZip(term, feedback, imports, terminal).write(lab, place.isPresent(), files);
             }
         }
-        for (var gone : due.stream().filter(lab -> !lab.isEmpty() && !term.labs().contains(lab)).toList()) {
+        for (var gone : due.stream().filter(lab -> !term.labs().contains(lab)).toList()) {
             imports.withdraw(gone, Set.of());
             files.delete(FeedbackZip.nameFor(Sender.Platform.MOODLE, gone));
             files.delete(FeedbackZip.nameFor(Sender.Platform.CANVAS, gone));

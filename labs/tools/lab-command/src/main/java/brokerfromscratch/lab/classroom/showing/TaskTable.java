@@ -26,13 +26,13 @@ final class TaskTable {
     private TaskTable() {}
 
     /** Returns the rows of grades.csv for the labs that have tasks. */
-    static List<Term.Row> rowsOf(Term term) {
-        var labs = term.rows().stream().map(Term.Row::grade).filter(grade -> !grade.tasks().isEmpty()).map(Grade::lab)
+    static List<Row> rowsOf(Term term) {
+        var labs = term.rows().stream().map(Row::grade).filter(grade -> !grade.tasks().isEmpty()).map(Grade::lab)
             .collect(Collectors.toSet());
         return term.rows().stream().filter(row -> labs.contains(row.grade().lab())).toList();
     }
 
-    static String csv(List<Term.Row> rows, Term term) {
+    static String csv(List<Row> rows, Term term) {
         var tasks = distinct(rows, Grade::tasks);
         var columns = GradeTable.firstColumns();
         columns.put("solved", row -> solved(row.grade().tasksOfLab()));
@@ -66,7 +66,7 @@ final class TaskTable {
     }
 
     /** Returns the instructor's table for the rows of one lab, or an empty text if it has no tasks. */
-    static String ofClass(List<Term.Row> rows) {
+    static String ofClass(List<Row> rows) {
         var tasks = distinct(rows, Grade::tasksShown);
         return tasks.isEmpty() ? "" : """
             <h3>Tasks</h3>
@@ -83,7 +83,7 @@ final class TaskTable {
             each(rows.stream().filter(row -> !row.countsFor().isEmpty()).toList(), row -> row(row, tasks)));
     }
 
-    private static String row(Term.Row row, List<TaskResult> tasks) {
+    private static String row(Row row, List<TaskResult> tasks) {
         var grade = row.grade();
         var earlier = grade.tasks().stream().filter(task -> !grade.tasksShown().contains(task)).collect(Collectors.groupingBy(
             TaskResult::state, TreeMap::new, Collectors.mapping(TaskResult::method, Collectors.joining(", "))));
@@ -91,7 +91,8 @@ final class TaskTable {
         var withoutScore = isFromOlderBook ? "grade it again" : grade.scores().isEmpty() ? grade.state().inWords() : "";
         return "<tr><th scope=\"row\">%s<small>%s</small></th><td><b>%s</b></td>%s<td>%s</td></tr>\n".formatted(
             html(String.join(" & ", row.countsFor())), html(grade.origin().file()),
-            grade.taskScore().map(Grade.Score::inWords).orElse(withoutScore) + small(row.correction() == null ? "" : row.notes()),
+            grade.taskScore().map(Grade.Score::inWords).orElse(withoutScore)
+                + small(row.entry().isCorrected() ? row.notes() : ""),
             each(tasks, task -> find(row, task).map(found -> cell(found, found.remark())).orElse("<td></td>")),
             each(earlier.entrySet(), each -> each.getKey().inWords() + "<small>" + html(each.getValue()) + "</small>"));
     }
@@ -115,12 +116,12 @@ final class TaskTable {
         return text.isEmpty() ? "" : "<small>" + html(text) + "</small>";
     }
 
-    private static Optional<TaskResult> find(Term.Row row, TaskResult task) {
+    private static Optional<TaskResult> find(Row row, TaskResult task) {
         return row.grade().tasks().stream().filter(each -> each.id().equals(task.id())).findFirst();
     }
 
     /** Returns one result per task. The rows may have been graded by releases with different tasks. */
-    private static List<TaskResult> distinct(List<Term.Row> rows, Function<Grade, List<TaskResult>> tasks) {
+    private static List<TaskResult> distinct(List<Row> rows, Function<Grade, List<TaskResult>> tasks) {
         var byId = new LinkedHashMap<String, TaskResult>();
         rows.forEach(row -> tasks.apply(row.grade()).forEach(task -> byId.putIfAbsent(task.id(), task)));
         return byId.values().stream().sorted(Comparator.comparing(TaskResult::lab).thenComparing(TaskResult::step)).toList();

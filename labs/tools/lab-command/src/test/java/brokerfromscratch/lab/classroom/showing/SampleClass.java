@@ -3,6 +3,9 @@ package brokerfromscratch.lab.classroom.showing;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.classroom.deciding.Book;
+import brokerfromscratch.lab.classroom.deciding.Choice;
+import brokerfromscratch.lab.classroom.deciding.Counting;
+import brokerfromscratch.lab.classroom.deciding.Request;
 import brokerfromscratch.lab.classroom.platforms.Roster;
 import brokerfromscratch.lab.classroom.platforms.RosterFile;
 import brokerfromscratch.lab.classroom.platforms.Sender;
@@ -15,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -56,10 +58,11 @@ public record SampleClass(List<Grade> grades, Roster roster) {
             grade.notes(), new Grade.Copies(List.of(), Map.of("Step1.java", "hash"), List.of()), grade.tasks(), List.of());
     }
 
-    static Book.Request request(List<Grade> grades, Roster roster, Boolean homework) {
-        var countsTasks = new HashMap<String, Boolean>();
-        grades.stream().filter(Grade::hasResults).forEach(grade -> countsTasks.put(grade.lab(), grade.scores().isEmpty()));
-        return new Book.Request("week", new TreeSet<>(grades.stream().map(Grade::lab).toList()), countsTasks, false, homework,
+    static Request request(List<Grade> grades, Roster roster, Choice homework) {
+        var counting = new HashMap<String, Counting>();
+        grades.stream().filter(Grade::hasResults)
+            .forEach(grade -> counting.put(grade.lab(), grade.scores().isEmpty() ? Counting.TASKS : Counting.CHECKS));
+        return new Request("week", new TreeSet<>(grades.stream().map(Grade::lab).toList()), counting, Choice.NOT_MADE, homework,
             false, roster);
     }
 
@@ -70,7 +73,7 @@ public record SampleClass(List<Grade> grades, Roster roster) {
     }
 
     private Term term() {
-        return new Term(new Book(List.of(), new TreeMap<>(), List.of()).after(request(grades, roster, null), grades));
+        return new Term(Book.EMPTY.after(request(grades, roster, Choice.NOT_MADE), grades));
     }
 
     /** Returns everybody's name and points. */

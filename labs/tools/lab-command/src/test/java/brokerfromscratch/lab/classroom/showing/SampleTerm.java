@@ -3,6 +3,7 @@ package brokerfromscratch.lab.classroom.showing;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.classroom.book.GradeBook;
+import brokerfromscratch.lab.classroom.deciding.Choice;
 import brokerfromscratch.lab.classroom.deciding.Corrections;
 import brokerfromscratch.lab.classroom.platforms.Roster;
 import brokerfromscratch.lab.classroom.platforms.RosterFile;
@@ -26,7 +27,7 @@ public final class SampleTerm {
     private final Path out;
     private final List<Terminal.Said> said = new ArrayList<>();
     private Roster roster = Roster.NONE;
-    private Boolean homework;
+    private Choice homework = Choice.NOT_MADE;
     private boolean withOptional;
 
     public SampleTerm(Path out) {
@@ -40,7 +41,7 @@ public final class SampleTerm {
     }
 
     public SampleTerm homework(boolean counts) {
-        homework = counts;
+        homework = Choice.of(counts);
         return this;
     }
 
@@ -69,7 +70,7 @@ public final class SampleTerm {
                 });
         } finally {
             roster = Roster.NONE;
-            homework = null;
+            homework = Choice.NOT_MADE;
         }
         return said.stream().skip(first).map(line -> line.text() + "\n").collect(Collectors.joining());
     }
