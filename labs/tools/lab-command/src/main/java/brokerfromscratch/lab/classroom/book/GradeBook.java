@@ -83,7 +83,7 @@ public final class GradeBook {
     private Book readContent() {
         var labs = new TreeMap<String, LabRecord>();
         asRead.keySet().stream().filter(name -> name.matches(OF_LAB)).map(name -> read(folder.resolve(name), LabRecord.class))
-            .forEach(record -> labs.put(record.lab(), record));
+            .forEach(record -> labs.put(record.lab(), EarlierNotes.converted(record)));
         var strays = asRead.containsKey(STRAYS) ? read(folder.resolve(STRAYS), Strays.class).versions : List.<Version>of();
         var everybody = read(folder.resolve(PEOPLE), Everybody.class);
         return new Book(everybody.people, labs, strays, everybody.corrections);

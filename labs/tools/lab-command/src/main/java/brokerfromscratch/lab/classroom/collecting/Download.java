@@ -75,7 +75,8 @@ record Download(Map<String, Upload> uploads, FileListing rest) {
         var rejected = loose.stream().filter(part -> part.rejection() != null).toList();
         if (rejected.size() == parts.size()) {
             var why = rejected.stream().map(Download::rejection).collect(Collectors.joining("; "));
-            return List.of(Submission.rejected("", parts.get(0).sheet(), parts.get(0).lab(), why));
+            var elsewhere = rejected.stream().flatMap(part -> part.elsewhere().stream()).distinct().toList();
+            return List.of(Submission.rejected("", parts.get(0).sheet(), parts.get(0).lab(), why).writtenIn(elsewhere));
         }
         var notes = rejected.stream().map(part -> "Not graded: " + rejection(part) + ".").toList();
         var byLab = new LinkedHashMap<String, Submission>();

@@ -21,9 +21,7 @@ public record Intake(List<Submission> wanted, List<Submission> others) {
      */
     public static Intake of(List<List<Submission>> found, CourseLab only, boolean withHomework, Roster roster) {
         var intake = new Intake(new ArrayList<>(), new ArrayList<>());
-        Predicate<Submission> isOther = each -> only != null && each.madeFor().map(number -> !number.equals(only.lab())
-            && !(withHomework && number.compareTo(only.lab()) > 0 && each.rejection() == null))
-            .orElseGet(() -> String.valueOf(each.rejection()).contains(SubmissionReader.OTHER_LAB));
+        Predicate<Submission> isOther = each -> only != null && isForOtherLab(each, only, withHomework);
         for (var together : found) {
             var hide = together.stream().collect(Collectors.groupingBy(Submission::madeFor, Collectors.mapping(Submission::sender,
                 Collectors.collectingAndThen(Collectors.toList(), senders -> Moodle.hidingNames(senders, roster)))));
@@ -34,6 +32,15 @@ public record Intake(List<Submission> wanted, List<Submission> others) {
                 .forEach(each -> (isOtherWeek || isOther.test(each) ? intake.others : intake.wanted).add(each));
         }
         return intake;
+    }
+
+    private static boolean isForOtherLab(Submission file, CourseLab graded, boolean withHomework) {
+        if (file.madeFor().isEmpty()) {
+            return !file.elsewhere().isEmpty();
+        }
+        var order = file.madeFor().get().compareTo(graded.lab());
+        var isHomework = withHomework && order > 0 && file.rejection() == null;
+        return order != 0 && !isHomework;
     }
 
     /** Returns true if all files that name a lab name another one, as after a slip in the command. */

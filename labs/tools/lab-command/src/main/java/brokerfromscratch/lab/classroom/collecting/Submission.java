@@ -18,9 +18,10 @@ import java.util.stream.Stream;
  * @param file      the name of what was sent
  * @param lab       in the clone that grades; null if it is not known
  * @param rejection why it cannot be graded; null if it can
+ * @param elsewhere the labs in which something is written, if it's rejected because that isn't the lab to grade
  */
 public record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, Work work, List<String> notes,
-        String rejection) {
+        String rejection, List<CourseLab> elsewhere) {
     private static final int LONGEST_NAME = 200;
 
     /**
@@ -41,19 +42,23 @@ public record Submission(String file, Sender sender, CoverSheet sheet, CourseLab
     }
 
     static Submission rejected(String file, CoverSheet sheet, CourseLab lab, String why) {
-        return new Submission(file, Sender.NONE, sheet, lab, Work.NONE, List.of(), why);
+        return new Submission(file, Sender.NONE, sheet, lab, Work.NONE, List.of(), why, List.of());
+    }
+
+    Submission writtenIn(List<CourseLab> otherLabs) {
+        return new Submission(file, sender, sheet, lab, work, notes, rejection, otherLabs);
     }
 
     Submission from(Sender newSender, String newFile) {
-        return new Submission(newFile, newSender, sheet, lab, work, notes, rejection);
+        return new Submission(newFile, newSender, sheet, lab, work, notes, rejection, elsewhere);
     }
 
     Submission in(CourseLab newLab) {
-        return new Submission(file, sender, sheet, newLab, work, notes, rejection);
+        return new Submission(file, sender, sheet, newLab, work, notes, rejection, elsewhere);
     }
 
     Submission withNotes(List<String> more) {
-        return new Submission(file, sender, sheet, lab, work, joined(notes, more), rejection);
+        return new Submission(file, sender, sheet, lab, work, joined(notes, more), rejection, elsewhere);
     }
 
     /** Puts two uploads of one person together. If both have written in a source, the later one counts. */
@@ -65,7 +70,7 @@ public record Submission(String file, Sender sender, CoverSheet sheet, CourseLab
         var missing = work.missing.stream().filter(later.work.missing::contains).toList();
         var record = Work.merged(work.record, later.work.record);
         return new Submission(file, sender, later.sheet, lab, new Work(both, missing, joined(given(), later.given()), record),
-            joined(notes, later.notes), null).withNotes(replaced);
+            joined(notes, later.notes), null, List.of()).withNotes(replaced);
     }
 
     private static <T> List<T> joined(List<T> one, List<T> other) {

@@ -31,7 +31,6 @@ import java.util.stream.Stream;
 
 /** Reads what a participant has written in a clone. The clone may be older than this one, and any part of it may be missing. */
 final class SubmissionReader {
-    static final String OTHER_LAB = "nothing is written in this lab, only in ";
     private static final String RECORD = StarterFiles.simple(ProjectRecord.PATH);
 
     private final Map<CourseLab, Map<String, String>> starters = new LinkedHashMap<>();
@@ -94,11 +93,11 @@ final class SubmissionReader {
                 var record = Submission.Work.merged(earlier, ProjectRecord.in(theirs.sourceRoot()).orElse(earlier));
                 var work = new Submission.Work(written, missing(theirs, lab), given, record);
                 found.add(edition != lab.file().edition() ? Submission.rejected(file, sheet, lab, otherEdition(edition, lab))
-                    : new Submission(file, Sender.NONE, sheet, lab, work, notes, null));
+                    : new Submission(file, Sender.NONE, sheet, lab, work, notes, null, List.of()));
             }
         }
         var wanted = found.stream().filter(each -> only == null || each.lab().equals(only)).toList();
-        return wanted.isEmpty() ? List.of(Submission.rejected(file, sheet, only, nothingWanted(found))) : wanted;
+        return wanted.isEmpty() ? List.of(nothingWanted(file, sheet, found)) : wanted;
     }
 
     /**
@@ -127,9 +126,11 @@ final class SubmissionReader {
         }
     }
 
-    private static String nothingWanted(List<Submission> others) {
-        return others.isEmpty() ? "nothing is written in any lab that this clone has"
-            : OTHER_LAB + others.stream().map(Submission::labName).collect(Collectors.joining(", "));
+    private Submission nothingWanted(String file, CoverSheet sheet, List<Submission> others) {
+        var labs = others.stream().map(Submission::lab).toList();
+        var why = labs.isEmpty() ? "nothing is written in any lab that this clone has"
+            : "nothing is written in this lab, only in " + labs.stream().map(CourseLab::folder).collect(Collectors.joining(", "));
+        return Submission.rejected(file, sheet, only, why).writtenIn(labs);
     }
 
     private static CoverSheet sheet(Repository clone, List<String> notes) {

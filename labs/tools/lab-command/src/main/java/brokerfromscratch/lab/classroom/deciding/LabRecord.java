@@ -51,7 +51,7 @@ public record LabRecord(int schema, String lab, int position, LabOptions options
         return versions.stream().filter(each -> each.grade().isForItsLab() && !each.credit().senders().isEmpty()).toList();
     }
 
-    LabRecord withVersions(List<Version> newVersions) {
+    public LabRecord withVersions(List<Version> newVersions) {
         return new LabRecord(schema, lab, position, options, newVersions, marks, runs);
     }
 

@@ -34,7 +34,7 @@ public record Version(Grade grade, Credit credit, int run, boolean inherited) {
         return credit.people;
     }
 
-    Version with(Grade newGrade) {
+    public Version with(Grade newGrade) {
         return new Version(newGrade, credit, run, inherited);
     }
 

@@ -30,17 +30,11 @@ import java.util.stream.Stream;
  * @param counted  the tasks that earn its points, if its lab counts tasks; otherwise empty. They are never saved
  */
 public record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch,
-        List<String> failures,
-        List<String> notes, Copies copies, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> counted) {
+        List<String> failures, List<String> notes, Copies copies,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> counted, OurShare ourShare) {
     /** The key of the moment in {@link #scores}. */
     public static final int MOMENT = 0;
-
-    /** Follows the number in the note on our share of a project. Saved grade books contain these words, so don't change them. */
-    static final String PERCENT_OURS = "% of the project's longer lines are ours.";
-
-    /** Precedes that number if the project has tasks that we haven't filled in. */
-    public static final String AROUND_TASKS = "The course provides the code around the tasks, so ";
 
     public static final Comparator<Grade> BY_MERIT = Comparator.comparingInt(Grade::rank).thenComparingInt(Grade::rankInTie);
 
@@ -83,8 +77,7 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
      * @param given   a hash of the record of what we had filled in; null before schema 3
      */
     public record Origin(String folder, String file, Sender sender, String name, String signed, String time, String madeFor,
-            String hash,
-            String given) {
+            String hash, String given) {
         public static final Origin NONE = new Origin("", "", Sender.NONE, "", "", "", "", "", "");
 
         static Origin of(Submission sent, String folder) {
@@ -122,11 +115,12 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
     public Grade {
         tasks = tasks == null ? List.of() : tasks;
         counted = counted == null ? List.of() : counted;
+        ourShare = ourShare == null ? OurShare.NONE : ourShare;
     }
 
-    Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
-            List<String> notes, Copies copies) {
-        this(origin, lab, state, scores, stretch, failures, notes, copies, List.of(), List.of());
+    public Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
+            List<String> notes, Copies copies, List<TaskResult> tasks) {
+        this(origin, lab, state, scores, stretch, failures, notes, copies, tasks, List.of(), OurShare.NONE);
     }
 
     public static Grade missing(String lab) {
@@ -134,16 +128,15 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
     }
 
     static Grade without(Origin origin, String lab, State state, String why) {
-        return new Grade(origin, lab, state, Map.of(), List.of(), List.of(why), List.of(), Copies.NONE);
+        return new Grade(origin, lab, state, Map.of(), List.of(), List.of(why), List.of(), Copies.NONE, List.of());
     }
 
-    Grade withNotes(List<String> first) {
-        var all = Stream.concat(first.stream(), notes.stream()).toList();
-        return new Grade(origin, lab, state, scores, stretch, failures, all, copies, tasks, counted);
+    public Grade with(List<String> newNotes, OurShare newShare) {
+        return new Grade(origin, lab, state, scores, stretch, failures, newNotes, copies, tasks, counted, newShare);
     }
 
     public Grade withTasks(String newLab, List<TaskResult> newTasks) {
-        return new Grade(origin, newLab, state, scores, stretch, failures, notes, copies, newTasks, counted);
+        return new Grade(origin, newLab, state, scores, stretch, failures, notes, copies, newTasks, counted, ourShare);
     }
 
     /** Returns true if both have the same sources, signers and record, whatever their files are called. */
@@ -164,14 +157,14 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
         return switch (state) {
             case RUN_AGAIN, NOT_GRADED -> old;
             case BY_TASKS -> new Grade(origin, lab, old.state, old.scores, old.stretch, old.failures, notes, copies, tasks,
-                counted);
+                counted, ourShare);
             case CORE_GREEN, INCOMPLETE, MISSING -> this;
         };
     }
 
     /** Returns this grade without the results of its checks. */
     public Grade showing(State newState, List<String> why, List<TaskResult> newCounted) {
-        return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted);
+        return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted, ourShare);
     }
 
     /** Returns false for a stray file, whose lab isn't known. */
@@ -230,9 +223,9 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
             : Optional.of(new Score("", (int) TaskResult.count(shown, TaskResult.State.SOLVED), shown.size()));
     }
 
-    /** Returns the note that says how much of a small broker is our code, or an empty text. */
-    public String ourShare() {
-        return notes.stream().filter(note -> note.endsWith(PERCENT_OURS)).findFirst().orElse("");
+    /** Returns the notes that its author may read, including those on our share. */
+    public List<String> allNotes() {
+        return Stream.concat(notes.stream(), ourShare.notes().stream()).toList();
     }
 
     public String firstFailure() {

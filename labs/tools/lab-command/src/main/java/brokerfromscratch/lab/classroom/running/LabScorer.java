@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,10 +52,10 @@ public record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra,
         sources.putAll(submission.written());
         var tasks = lab instanceof OwnBrokerLab own ? runner.tasks(own, sources, submission.work().record())
             : SubmissionRunner.Tasks.NONE;
+        var ourShare = ourShare(submission, tasks.results());
         if (plan.isEmpty()) {
             return new Grade(origin, lab.folder(), tasks.isDoubtful() ? Grade.State.RUN_AGAIN : Grade.State.BY_TASKS, Map.of(),
-                List.of(), List.of(), notes(submission, tasks.results()), copies(submission, List.of()), tasks.results(),
-                    List.of());
+                List.of(), List.of(), notes(submission), copies(submission, List.of()), tasks.results(), List.of(), ourShare);
         }
         var whole = withAllChecks(sources);
         var outcome = extra.isEmpty() ? whole : forStudent(whole, sources);
@@ -69,9 +70,9 @@ public record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra,
             .allMatch(check -> !core.contains(check.step()) || check.status() == Status.PASSED || check.wasSkipped())));
         var ours = new FilledIn(lab.lab(), tasks.results(), submission.work().record().given());
         var hidden = failures(whole, core).stream().filter(failure -> !failures(outcome, core).contains(failure)).toList();
+        var notes = Stream.concat(ours.note().stream(), notes(submission).stream()).toList();
         return new Grade(origin, lab.folder(), state(outcome, tasks, isCoreGreen && ours.note().isEmpty()), ours.deduct(scores),
-            stretchSteps(lab), failures(outcome, core), notes(submission, tasks.results()), copies(submission, hidden),
-            tasks.results(), List.of()).withNotes(ours.note().stream().toList());
+            stretchSteps(lab), failures(outcome, core), notes, copies(submission, hidden), tasks.results(), List.of(), ourShare);
     }
 
     /** A student's page shows why a run wasn't judged, and their code can choose those words, too. */
@@ -127,17 +128,21 @@ public record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra,
         return outcome.checks().stream().filter(which).map(Outcome.Check::failure).findFirst();
     }
 
-    private List<String> notes(Submission submission, List<TaskResult> tasks) {
-        Predicate<Integer> finished = step -> key.hasFinishedCode(step, submission.written());
+    private List<String> notes(Submission submission) {
         var missing = String.join(", ", submission.work().missing());
         return Stream.of(submission.notes().stream(),
             Stream.of("Missing or empty, so graded as not written: " + missing + ".").filter(any -> !missing.isEmpty()),
-            note("No points for what `lab start --step` filled in, until `lab reset` reopens it", submission.given()::contains),
-            note("Has our code, which the book's guided way prints",
-                step -> key.isPrinted() && !leavesTaskToReader(tasksAround(step, tasks)) && finished.test(step)),
-            key.percentOurs(submission.written())
-                .map(percent -> (leavesTaskToReader(tasks) ? Grade.AROUND_TASKS : "") + percent + Grade.PERCENT_OURS).stream())
+            note("No points for what `lab start --step` filled in, until `lab reset` reopens it", submission.given()::contains))
             .flatMap(notes -> notes).toList();
+    }
+
+    private OurShare ourShare(Submission submission, List<TaskResult> tasks) {
+        if (!key.isPrinted()) {
+            return OurShare.NONE;
+        }
+        var printed = steps().filter(step -> !leavesTaskToReader(tasksAround(step, tasks)))
+            .filter(step -> key.hasFinishedCode(step, submission.written())).toList();
+        return new OurShare(key.percentOurs(submission.written()).orElse(0L), leavesTaskToReader(tasks), printed);
     }
 
     /** Returns the tasks of a step. A step without any only provides code for the lab's other tasks, so it gets those. */
@@ -171,8 +176,13 @@ public record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra,
     }
 
     private Stream<String> note(String text, Predicate<Integer> which) {
-        var steps = steps().filter(which).map(String::valueOf).toList();
+        return note(text, steps().filter(which).toList());
+    }
+
+    /** Returns the text with the steps after it, or nothing if there are none. */
+    static Stream<String> note(String text, List<Integer> steps) {
+        var numbers = steps.stream().map(String::valueOf).collect(Collectors.joining(", "));
         var noun = steps.size() == 1 ? "step" : "steps";
-        return steps.isEmpty() ? Stream.empty() : Stream.of("%s: %s %s.".formatted(text, noun, String.join(", ", steps)));
+        return steps.isEmpty() ? Stream.empty() : Stream.of("%s: %s %s.".formatted(text, noun, numbers));
     }
 }

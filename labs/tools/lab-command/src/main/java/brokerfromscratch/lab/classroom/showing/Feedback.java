@@ -123,7 +123,7 @@ public final class Feedback {
         var steps = each(GradeTable.steps(List.of(row)), step -> "<tr><th scope=\"row\">%s</th>%s<td>%s</td></tr>\n"
             .formatted(GradeTable.title(step) + (grade.stretch().contains(step) ? "<small>optional</small>" : ""),
                 TableEscapes.cell(grade.scores().get(step).asPoints()), html(grade.scores().get(step).title())));
-        var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).map(paths).toList();
+        var remarks = Stream.concat(grade.failures().stream(), grade.allNotes().stream()).map(paths).toList();
         return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(
             (row.entry().isCorrected() ? "Before that: " : "")
                 + (grade.total().isEmpty() ? grade.state().inWords() : grade.inParts()),

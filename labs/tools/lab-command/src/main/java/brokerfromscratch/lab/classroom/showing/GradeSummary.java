@@ -104,8 +104,9 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
                 TaskResult.summary(grade.tasksShown()),
                 grade.countsTasks() ? "; of the solved, " + new SameAsOurs(grade.counted()).inWords() : "");
         }
-        if (!grade.ourShare().isEmpty() && !grade.ourShare().startsWith(Grade.AROUND_TASKS)) {
-            terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), grade.ourShare());
+        if (!grade.ourShare().isAroundTasks()) {
+            grade.ourShare().inWords()
+                .ifPresent(share -> terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), share));
         }
         if (!row.entry().isFinal()) {
             terminal.tell("no mark", "%s (%s): %s", row.name(), fileOf(row), grade.firstFailure());

@@ -55,13 +55,13 @@ record Row(Entry entry, List<String> people, List<String> countsFor, String copi
 
     /** Returns all notes for the instructor. They can name other people. */
     String notes() {
-        return aboutCorrection().orElseGet(() -> joined(Stream.of(grade().notes(), aboutOrigin(),
+        return aboutCorrection().orElseGet(() -> joined(Stream.of(grade().allNotes(), aboutOrigin(),
             grade().copies().privateFailures(), List.of(copies)).flatMap(List::stream)));
     }
 
     /** Returns the notes on whose work it is, on lateness, on our code in it, and on the unjudged tasks. */
     String notesInTotals() {
-        var aboutCode = Stream.of(grade().countsTasks() ? grade().firstFailure() : grade().ourShare(),
+        var aboutCode = Stream.of(grade().countsTasks() ? grade().firstFailure() : grade().ourShare().inWords().orElse(""),
             new SameAsOurs(grade().counted()).note());
         return aboutCorrection().orElseGet(() -> joined(Stream.concat(aboutOrigin().stream(), aboutCode)));
     }

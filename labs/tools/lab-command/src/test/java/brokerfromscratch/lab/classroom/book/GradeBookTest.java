@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.classroom.running.Grade;
+import brokerfromscratch.lab.classroom.running.OurShare;
 import brokerfromscratch.lab.classroom.showing.SampleClass;
 import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class GradeBookTest {
         term.run(better);
         term.run(grade("02-a", "Student A_1_assignsubmission_file", 2));
         term.run(new Grade(better.origin(), "02-a", Grade.State.RUN_AGAIN, Map.of(), List.of(), List.of("Ctrl-C"), List.of(),
-            better.copies(), List.of(), List.of()));
+            better.copies(), List.of()));
         assertThat(SampleTerm.rowsOf(out.resolve("grades.csv"))).extracting(row -> row.get("points") + row.get("counts for"))
             .containsExactly("3Student A", "2");
     }
@@ -87,13 +88,22 @@ class GradeBookTest {
     @DisplayName("shows our share of a small broker beside the totals, and doesn't call it a copy")
     void ourShare() throws IOException {
         var share = "97% of the project's longer lines are ours.";
-        var full = grade("31-a", "A", 5);
-        term.run(new Grade(full.origin(), "31-a", full.state(), full.scores(), List.of(), List.of(), List.of(share),
-            full.copies(),
-            List.of(), List.of()));
+        term.run(grade("31-a", "A", 5).with(List.of(), new OurShare(97, false, List.of())));
         assertThat(term.text("totals.csv")).contains("31-a: " + share);
         assertThat(term.text("grades.html")).containsSubsequence("Totals", "31-a: 97% of", "<h2>Lab 31-a")
             .doesNotContain("<mark>");
+    }
+
+    @Test
+    @DisplayName("keeps the notes on our code that an earlier release stored as sentences")
+    void earlierNotes() throws IOException {
+        var steps = "Has our code, which the book's guided way prints: steps 1, 3.";
+        var share = "97% of the project's longer lines are ours.";
+        term.run(grade("31-a", "A", 5).with(List.of("Another note.", steps, share), OurShare.NONE));
+        term.run();
+        assertThat(term.text("totals.csv")).contains("31-a: " + share);
+        assertThat(term.text("grades.csv")).contains("Another note. " + steps + " " + share);
+        assertThat(term.text("book/31-a.json")).doesNotContain("longer lines", "guided way");
     }
 
     @Test
@@ -121,7 +131,7 @@ class GradeBookTest {
     void shares() throws IOException {
         var other = grade("07-b", "A", 0);
         term.run(grade("02-a", "A", 5), new Grade(other.origin(), "07-b", other.state(), Map.of(1, new Grade.Score("", 3, 18), 2,
-            new Grade.Score("", 0, 40)), List.of(2), List.of(), List.of(), other.copies(), List.of(), List.of()));
+            new Grade.Score("", 0, 40)), List.of(2), List.of(), List.of(), other.copies(), List.of()));
         assertThat(term.text("grades.html")).contains("02-a<small>core</small><small>share: 33 %",
             "07-b<small>core</small><small>share: 66 %");
     }

@@ -65,7 +65,7 @@ class CorrectionsTest {
     @DisplayName("is left out of a file to import while its lab has no maximum, by which it could be scaled")
     void withoutMaximum() throws IOException {
         var unreadable = new Grade(SampleClass.origin("1.zip", "A", "07-groups", ""), "07-groups", Grade.State.NOT_GRADED,
-            Map.of(), List.of(), List.of("it is damaged"), List.of(), Grade.Copies.NONE, List.of(), List.of());
+            Map.of(), List.of(), List.of("it is damaged"), List.of(), Grade.Copies.NONE, List.of());
         var printed = term.correct("A,07,5,").roster(CANVAS.replace("Lab 02", "Lab 07")).run(unreadable);
         assertThat(out.resolve("canvas-07-groups.csv")).doesNotExist();
         assertThat(printed).contains("left out (missing, not graded or unknown): A");

@@ -131,11 +131,11 @@ class TaskMarksTest {
     private static Grade sent(String name, List<TaskResult> tasks) {
         var lab = tasks.getLast().lab() + "-a";
         return new Grade(SampleClass.origin(name + ".zip", name, lab, tasks.toString()), lab, Grade.State.BY_TASKS, Map.of(),
-            List.of(), List.of(), List.of(), new Grade.Copies(List.of(), Map.of(), List.of()), tasks, List.of());
+            List.of(), List.of(), List.of(), new Grade.Copies(List.of(), Map.of(), List.of()), tasks);
     }
 
     private static Grade checked(Grade grade, int points) {
         return new Grade(grade.origin(), grade.lab(), Grade.State.INCOMPLETE, Map.of(1, new Grade.Score("One", points, 5)),
-            List.of(), List.of(), List.of(), grade.copies(), grade.tasks(), List.of());
+            List.of(), List.of(), List.of(), grade.copies(), grade.tasks());
     }
 }

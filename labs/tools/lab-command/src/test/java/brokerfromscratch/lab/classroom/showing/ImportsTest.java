@@ -190,7 +190,7 @@ class ImportsTest {
     private static Grade grade(String lab, String label, int core) {
         return new Grade(SampleClass.origin(label + "_assignsubmission_file", "", lab, "hash"), lab, Grade.State.INCOMPLETE,
             Map.of(1, new Grade.Score("", core, 6), 2, new Grade.Score("", 1, 4)), List.of(2), List.of(), List.of(),
-            new Grade.Copies(List.of(), Map.of(), List.of()), List.of(), List.of());
+            new Grade.Copies(List.of(), Map.of(), List.of()), List.of());
     }
 
     private static String sample(String name) throws IOException {

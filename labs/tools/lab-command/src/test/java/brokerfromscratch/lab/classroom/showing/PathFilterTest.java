@@ -56,7 +56,7 @@ class PathFilterTest {
     void page(@TempDir Path out) throws IOException {
         var sent = SampleClass.typed("A", 1);
         new SampleTerm(out).run(new Grade(sent.origin(), "02-a", Grade.State.NOT_GRADED, Map.of(), List.of(),
-            List.of("cannot read /usb/week/A.zip"), List.of(), sent.copies(), List.of(), List.of()));
+            List.of("cannot read /usb/week/A.zip"), List.of(), sent.copies(), List.of()));
         assertThat(out.resolve("feedback/feedback-A.html")).content(UTF_8).contains("<li>cannot read A.zip</li>");
         assertThat(out.resolve("grades.csv")).content(UTF_8).contains("/usb/week/A.zip");
     }

@@ -43,7 +43,7 @@ public record SampleClass(List<Grade> grades, Roster roster) {
     public static Grade sent(String file, String signed, String lab, int points) {
         return new Grade(origin(file, signed, lab, "hash " + points), lab, Grade.State.INCOMPLETE,
             Map.of(1, new Grade.Score("One", points, 9)), List.of(), List.of("what failed"), List.of(),
-            new Grade.Copies(List.of(), Map.of(), List.of()), List.of(), List.of());
+            new Grade.Copies(List.of(), Map.of(), List.of()), List.of());
     }
 
     public static Grade.Origin origin(String file, String signed, String lab, String hash) {
@@ -55,7 +55,7 @@ public record SampleClass(List<Grade> grades, Roster roster) {
     /** Returns the same grade with a source that all such grades have in common. */
     public static Grade withSameCode(Grade grade) {
         return new Grade(grade.origin(), grade.lab(), grade.state(), grade.scores(), grade.stretch(), grade.failures(),
-            grade.notes(), new Grade.Copies(List.of(), Map.of("Step1.java", "hash"), List.of()), grade.tasks(), List.of());
+            grade.notes(), new Grade.Copies(List.of(), Map.of("Step1.java", "hash"), List.of()), grade.tasks());
     }
 
     static Request request(List<Grade> grades, Roster roster, Choice homework) {

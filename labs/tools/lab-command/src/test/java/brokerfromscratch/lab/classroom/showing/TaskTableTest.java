@@ -75,6 +75,6 @@ class TaskTableTest {
         return new Grade(origin, "33-a", Grade.State.INCOMPLETE, Map.of(1, new Grade.Score("One", 3, 35)), List.of(), List.of(),
             List.of(), new Grade.Copies(List.of(), Map.of(), List.of()),
             List.of(new TaskResult("33-original", 3, "Sequences.originalOf", original, ""),
-                new TaskResult("33-is-enough", 4, "ReadRequests.isEnough", isEnough, "")), List.of());
+                new TaskResult("33-is-enough", 4, "ReadRequests.isEnough", isEnough, "")));
     }
 }
