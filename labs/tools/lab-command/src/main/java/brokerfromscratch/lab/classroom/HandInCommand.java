@@ -11,6 +11,7 @@ import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.classroom.collecting.CoverSheet;
 import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.FilledInSteps;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import minibroker.text.EditorText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -84,8 +86,10 @@ public final class HandInCommand implements Callable<Integer> {
         if (onlyTasks && !(lab instanceof OwnBrokerLab)) {
             throw new WrongUse("--tasks is for labs 31 to 38, as in " + LearnerContext.type("hand-in 33 --tasks"));
         }
-        var sheet = CoverSheet.of(name(terminal), job.lab(), Progress.of(repository).lab(lab.lab()));
         var entries = new TreeMap<>(lab.handIn());
+        var filledIn = FilledInSteps.in(entries.values().stream().map(EditorText::decoded).toList(), lab.lab(),
+            Progress.of(repository).lab(lab.lab()).givenWithoutComment());
+        var sheet = CoverSheet.of(name(terminal), job.lab(), filledIn);
         entries.put(CoverSheet.FILE, TextFiles.JSON.writeValueAsBytes(
             lab instanceof OwnBrokerLab own ? withTasks(sheet, own, terminal) : sheet));
         sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`, so it earns no points, even "

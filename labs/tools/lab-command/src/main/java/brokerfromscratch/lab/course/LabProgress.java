@@ -32,6 +32,8 @@ public final class LabProgress {
     SortedMap<Integer, String> checked = new TreeMap<>();
     /** The steps that {@code lab start --step} has filled in with the finished code. */
     SortedSet<Integer> given = new TreeSet<>();
+    /** Those of them that got a comment in the sources, too. Releases up to 26 wrote none. */
+    SortedSet<Integer> givenWithComment = new TreeSet<>();
     /** The steps whose finished code {@code lab solution} has shown. */
     SortedSet<Integer> solutions = new TreeSet<>();
     /** True if the learner took our files in this lab, otherwise null. The code that {@code --tasks} gives doesn't count. */
@@ -118,6 +120,11 @@ public final class LabProgress {
     /** Returns the steps that {@code lab start --step} has filled in with the finished code. */
     public List<Integer> givenSteps() {
         return List.copyOf(given);
+    }
+
+    /** Returns those of them that only this file records. For the others, {@link FilledInSteps} asks the sources. */
+    public List<Integer> givenWithoutComment() {
+        return given.stream().filter(step -> !givenWithComment.contains(step)).toList();
     }
 
     public boolean wasSolutionShown(int step) {

@@ -58,7 +58,7 @@ public final class LayerLab extends CourseLab {
         var names = before.stream().filter(number -> !progress.isGreen(number))
             .flatMap(number -> layer.regionsOf(number).stream()).map(LessonRegion::file).distinct().sorted().toList();
         if (!names.isEmpty()) {
-            var saved = new StarterFiles(this, layer.starters(before)).restore(names);
+            var saved = new StarterFiles(this, FilledInSteps.fillIn(lab(), layer, before)).restore(names);
             var changed = layer.sources().stream().filter(source -> names.contains(source.file()))
                 .flatMap(source -> source.regions().stream()).map(LessonRegion::step)
                 .collect(Collectors.partitioningBy(before::contains, Collectors.toSet()));

@@ -288,6 +288,7 @@ public final class Progress {
     public void given(String lab, Set<Integer> steps, Set<Integer> open) {
         changeLab(lab, progress -> {
             progress.given.addAll(steps);
+            progress.givenWithComment.addAll(steps);
             progress.green.addAll(steps);
             progress.green.removeAll(open);
         });

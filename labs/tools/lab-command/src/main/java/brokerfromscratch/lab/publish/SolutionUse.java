@@ -2,6 +2,7 @@ package brokerfromscratch.lab.publish;
 
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.FilledInSteps;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.ArrayList;
@@ -42,7 +43,8 @@ final class SolutionUse {
     }
 
     private boolean wasGiven(int step) {
-        return progress.lab(work.lab().lab()).givenSteps().contains(step);
+        var lab = work.lab().lab();
+        return FilledInSteps.in(written.values(), lab, progress.lab(lab).givenSteps()).contains(step);
     }
 
     /** Returns sentences about the small broker's project. Typing the book's guided way is one of two ways to build it. */

@@ -2,7 +2,6 @@ package brokerfromscratch.lab.classroom.collecting;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.classroom.common.TextFiles;
-import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.TaskResult;
@@ -35,9 +34,9 @@ public record CoverSheet(int schema, String name, String lab, int edition, Strin
         given = given == null ? List.of() : List.copyOf(given);
     }
 
-    public static CoverSheet of(String name, LabFile lab, LabProgress progress) {
+    public static CoverSheet of(String name, LabFile lab, List<Integer> given) {
         return new CoverSheet(1, name, lab.lab(), lab.edition(), Repository.version(),
-            Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), progress.givenSteps(), null, null);
+            Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), given, null, null);
     }
 
     public CoverSheet withTasks(Map<String, Given> record, List<TaskResult> results) {

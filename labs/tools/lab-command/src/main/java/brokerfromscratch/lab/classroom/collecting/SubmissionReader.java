@@ -8,6 +8,7 @@ import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.classroom.platforms.Sender;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.FilledInSteps;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.StarterFiles;
@@ -89,7 +90,8 @@ final class SubmissionReader {
             var written = written(theirs, lab);
             if (!written.isEmpty() || lab.lab().equals(sheet.lab())) {
                 var edition = sheet.edition() > 0 ? sheet.edition() : edition(theirs, progress, lab);
-                var given = sheet == CoverSheet.NONE ? progress.lab(lab.lab()).givenSteps() : sheet.given();
+                var given = FilledInSteps.in(written.values(), lab.lab(),
+                    sheet == CoverSheet.NONE ? progress.lab(lab.lab()).givenWithoutComment() : sheet.given());
                 var record = Submission.Work.merged(earlier, ProjectRecord.in(theirs.sourceRoot()).orElse(earlier));
                 var work = new Submission.Work(written, missing(theirs, lab), given, record);
                 found.add(edition != lab.file().edition() ? Submission.rejected(file, sheet, lab, otherEdition(edition, lab))
