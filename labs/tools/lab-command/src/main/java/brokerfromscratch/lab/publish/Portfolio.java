@@ -22,7 +22,6 @@ import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.publish.Readme.Section;
 import brokerfromscratch.lab.tasks.TaskJudge;
-import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -180,8 +180,8 @@ public final class Portfolio {
         var isGreen = report.isCoreGreen() && !report.isMomentRed();
         context.terminal().say("  %s%s", Readme.result(report).replaceAll("^\\W+", ""),
             isGreen ? "" : ". For details: " + LearnerContext.type("check", job.lab().lab()));
-        var origin = new SolutionUse(work, context.progress(),
-            work.lab() instanceof OwnBrokerLab own ? tasks(own, work, job.sources(), scratch.resolve("tasks")) : List.of());
+        var origin = work.lab() instanceof OwnBrokerLab own ? withTasks(own, work, job.sources(), scratch.resolve("tasks"))
+            : new SolutionUse(work, context.progress(), List.of(), Set.of());
         if (work.lab() instanceof LayerLab lab) {
             var picture = report.problem() != null ? Optional.<ScriptRecorder.Picture>empty()
                 : filming.of(lab, job.sources(), step -> report.isGreen(step) && origin.isLearners(step));
@@ -193,7 +193,7 @@ public final class Portfolio {
     }
 
     /** The progress describes the clone's files, so it doesn't count for a file that differs in the published folder. */
-    private List<TaskResult> tasks(OwnBrokerLab lab, LabSnapshot work, Path sources, Path scratch) throws IOException {
+    private SolutionUse withTasks(OwnBrokerLab lab, LabSnapshot work, Path sources, Path scratch) throws IOException {
         var inClone = projects.containsKey(lab) ? work : LabSnapshot.read(lab, lab.sourceRoot());
         var given = new TreeMap<>(lab.shared().record().given());
         lab.pieces().tasks().stream()
@@ -203,7 +203,7 @@ public final class Portfolio {
         if (!judge.test()) {
             throw new NotJudged("nothing was written: the task tests didn't finish. Was the computer busy or paused?");
         }
-        return judge.results();
+        return new SolutionUse(work, context.progress(), judge.results(), judge.asInBook());
     }
 
     private void write(List<Section> sections, String name) throws IOException {

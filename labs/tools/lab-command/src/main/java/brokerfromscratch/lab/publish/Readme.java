@@ -141,7 +141,7 @@ final class Readme {
             moment(section.report());
         }
         if (section.work().isOwnBroker()) {
-            tasks(section.origin().tasks());
+            tasks(section.origin());
             howToRun(lab.lab());
         }
     }
@@ -192,15 +192,17 @@ final class Readme {
         }
     }
 
-    private void tasks(List<TaskResult> tasks) {
+    private void tasks(SolutionUse origin) {
+        var tasks = origin.tasks();
         if (tasks.isEmpty()) {
             return;
         }
         page.paragraph("### The tasks");
-        page.paragraph("A task is one method. It is solved if I wrote it and it passes its own tests, in which the course's "
-            + "answers stand in for other open or failing tasks.");
+        page.paragraph("A task is one method. It is solved if the course didn't fill it in and it passes its own tests, in "
+            + "which the course's answers stand in for other open or failing tasks.");
         page.line("| Lab | Method | State |\n|---|---|---|");
-        tasks.forEach(task -> page.line("| %s | `%s` | %s |".formatted(task.lab(), task.method(), stateOf(task))));
+        tasks.forEach(task -> page.line("| %s | `%s` | %s |".formatted(task.lab(), task.method(),
+            stateOf(task) + (origin.isAsInBook(task) ? ", with the code that the book prints" : ""))));
         page.line("");
     }
 

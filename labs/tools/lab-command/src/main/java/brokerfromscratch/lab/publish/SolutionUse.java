@@ -8,6 +8,7 @@ import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Tells where the course's solution was used in a lab, from the saved progress and from the sources themselves. */
 final class SolutionUse {
@@ -15,10 +16,15 @@ final class SolutionUse {
     private final Progress progress;
     private final Map<String, String> written;
     private final List<TaskResult> tasks;
+    private final Set<String> asInBook;
 
-    /** @param tasks empty outside the small broker */
-    SolutionUse(LabSnapshot work, Progress progress, List<TaskResult> tasks) {
+    /**
+     * @param tasks    empty outside the small broker
+     * @param asInBook the ids of those that have the course's code, but no record of who put it there
+     */
+    SolutionUse(LabSnapshot work, Progress progress, List<TaskResult> tasks, Set<String> asInBook) {
         this.tasks = TaskResult.count(tasks, TaskResult.State.NOT_FOUND) == tasks.size() ? List.of() : tasks;
+        this.asInBook = asInBook;
         this.work = work;
         this.progress = progress;
         this.written = work.written();
@@ -27,6 +33,15 @@ final class SolutionUse {
     /** Returns the results of the tasks, or none for a design without them. */
     List<TaskResult> tasks() {
         return tasks;
+    }
+
+    boolean isAsInBook(TaskResult task) {
+        return asInBook.contains(task.id());
+    }
+
+    /** The README claims an answer for its author only if it can't have been typed from the book. */
+    private boolean isOwnAnswer(TaskResult task) {
+        return task.state().isWrittenByReader() && !isAsInBook(task);
     }
 
     /** False if the learner has not begun this step, or has left it as {@code lab start --step} has filled it in. */
@@ -50,7 +65,7 @@ final class SolutionUse {
     /** Returns sentences about the small broker's project. Typing the book's guided way is one of two ways to build it. */
     List<String> ofProject(Course course) {
         var sentences = new ArrayList<String>();
-        var mine = tasks.stream().filter(task -> task.state().isWrittenByReader()).count();
+        var mine = tasks.stream().filter(this::isOwnAnswer).count();
         if (mine > 0) {
             sentences.add("The course leaves its main rules to the reader as tasks. I wrote %d of the %d that are listed below."
                 .formatted(mine, tasks.size()));
@@ -73,8 +88,9 @@ final class SolutionUse {
 
     /** Release 9 also saved the code around the tasks as taken, so that entry says nothing about a lab with unfilled tasks. */
     private boolean gotFinishedCode(String lab) {
-        var states = tasks.stream().filter(task -> task.lab().equals(lab)).map(TaskResult::state).toList();
-        return progress.lab(lab).wasOursTaken() && states.stream().noneMatch(TaskResult.State::isWrittenByReader)
-            && (states.contains(TaskResult.State.FILLED_IN_BY_US) || !states.contains(TaskResult.State.OPEN));
+        var ofLab = tasks.stream().filter(task -> task.lab().equals(lab)).toList();
+        var hasOurAnswer = ofLab.stream().anyMatch(task -> task.state() == TaskResult.State.FILLED_IN_BY_US || isAsInBook(task));
+        return progress.lab(lab).wasOursTaken() && ofLab.stream().noneMatch(this::isOwnAnswer)
+            && (hasOurAnswer || TaskResult.count(ofLab, TaskResult.State.OPEN) == 0);
     }
 }

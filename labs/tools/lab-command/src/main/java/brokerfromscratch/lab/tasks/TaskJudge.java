@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -86,8 +87,10 @@ public final class TaskJudge {
         }
     }
 
+    /** Only the record can show that an answer is ours. Equal code can't, because short answers often coincide. */
     private boolean isReaders(Piece task) {
-        return project.state(task) == TaskState.READERS && project.given(task) != Given.ANSWER;
+        var isAnswered = project.state(task) == TaskState.READERS || project.state(task) == TaskState.OURS;
+        return isAnswered && project.given(task) != Given.ANSWER;
     }
 
     /** Tests some of the reader's answers, and returns those that pass. */
@@ -187,13 +190,21 @@ public final class TaskJudge {
         }
         var hasOwnDesign = hasOwnDesign();
         return tasks.stream().map(task -> switch (project.state(task)) {
-            case READERS -> !isReaders(task) ? TaskResult.of(task, State.FILLED_IN_BY_US, TaskResult.CHANGED)
-                : tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, whyUntested));
-            case OURS -> TaskResult.of(task, State.FILLED_IN_BY_US,
-                project.given(task) != null ? "" : "the same code as in the book; it may have been typed");
+            case READERS -> isReaders(task) ? verdictOn(task) : TaskResult.of(task, State.FILLED_IN_BY_US, TaskResult.CHANGED);
+            case OURS -> isReaders(task) ? verdictOn(task) : TaskResult.of(task, State.FILLED_IN_BY_US, "");
             case OPEN -> TaskResult.of(task, State.OPEN, "");
             case ABSENT -> hasOwnDesign ? TaskResult.of(task, State.NOT_FOUND, "the project has another design") : absent(task);
         }).toList();
+    }
+
+    private TaskResult verdictOn(Piece task) {
+        return tested.getOrDefault(task.id(), TaskResult.of(task, State.NOT_TESTED, whyUntested));
+    }
+
+    /** Returns the ids of the tasks that have our code, but no record of who put it there. It may be typed from the book. */
+    public Set<String> asInBook() {
+        return tasks.stream().filter(task -> project != null && project.state(task) == TaskState.OURS && isReaders(task))
+            .map(Piece::id).collect(Collectors.toSet());
     }
 
     /** A design of one's own can also continue from our code, or replace it while the record still names a step. */

@@ -26,7 +26,7 @@ public record TaskResult(String id, int step, String method, State state, String
         SOLVED, FAILING,
         /** The method is still a stub, or the project hasn't reached it. */
         OPEN,
-        /** The method is our answer, or was given as our answer and hasn't been reopened. */
+        /** The method was given as our answer, and hasn't been reopened. */
         FILLED_IN_BY_US,
         /** The reader has written the method, but its quick tests could not run. */
         NOT_TESTED,
@@ -67,6 +67,11 @@ public record TaskResult(String id, int step, String method, State state, String
     @JsonIgnore
     public boolean isSolved() {
         return state == State.SOLVED;
+    }
+
+    /** Returns true for a solved task that is known to be the same as ours. */
+    public boolean hasOurCode() {
+        return sameAsOurs != null && sameAsOurs;
     }
 
     public static long count(List<TaskResult> tasks, State state) {

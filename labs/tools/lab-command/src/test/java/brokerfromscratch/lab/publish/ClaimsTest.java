@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,14 +61,17 @@ class ClaimsTest {
         var course = Course.of(new Repository(Path.of("../../..")));
         var lab = course.ownBrokerLabs().get(0);
         var work = LabSnapshot.read(lab, lab.oursAfter(1).writeTo(folder.resolve("typed")));
-        var use = new SolutionUse(work, Progress.of(new Repository(folder)), List.of());
+        var use = new SolutionUse(work, Progress.of(new Repository(folder)), List.of(), Set.of());
         assertThat(use.ofProject(course)).singleElement().asString().contains("100%", "the book builds");
 
         Folders.write(folder.resolve(".lab/progress.json"), "{\"labs\": {\"31\": {\"taken\": true}}}");
         assertThat(use.ofProject(course)).contains("In lab 31, I got finished code from the course.");
 
         var solved = new TaskResult("31-validate", 3, "Topics.validate", TaskResult.State.SOLVED, "");
-        var withAnswer = new SolutionUse(work, Progress.of(new Repository(folder)), List.of(solved));
+        var typed = new SolutionUse(work, Progress.of(new Repository(folder)), List.of(solved), Set.of(solved.id()));
+        assertThat(typed.ofProject(course)).as("an answer that may be typed from the book").isEqualTo(use.ofProject(course));
+
+        var withAnswer = new SolutionUse(work, Progress.of(new Repository(folder)), List.of(solved), Set.of());
         assertThat(String.join(" ", withAnswer.ofProject(course))).contains("I wrote 1 of the 1", "provides the code around them")
             .doesNotContain("finished");
     }

@@ -6,11 +6,13 @@ import static brokerfromscratch.lab.tasks.TaskResult.State.NOT_FOUND;
 import static brokerfromscratch.lab.tasks.TaskResult.State.OPEN;
 import static brokerfromscratch.lab.tasks.TaskResult.State.SOLVED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Task;
 import brokerfromscratch.lab.project.Given;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,10 +34,12 @@ class TaskJudgeTest {
     private Path folder;
 
     @Test
-    @DisplayName("count as filled in if they have our code and no record, and as open until they are reached")
+    @Tag("long")
+    @DisplayName("are tested if they have our code and no record, and are open until they are reached")
     void typed() throws IOException {
-        assertThat(judge(LAB.oursAfter(2).files(), Map.of())).extracting(TaskResult::state)
-            .containsExactly(FILLED_IN_BY_US, FILLED_IN_BY_US, OPEN, OPEN, OPEN);
+        assertThat(judge(LAB.oursAfter(2).files(), Map.of())).extracting(TaskResult::state, TaskResult::hasOurCode)
+            .containsExactly(tuple(SOLVED, true), tuple(SOLVED, true), tuple(OPEN, false), tuple(OPEN, false),
+                tuple(OPEN, false));
     }
 
     @Test
@@ -52,8 +57,7 @@ class TaskJudgeTest {
     void editedAnswer() throws IOException {
         var files = with(Map.of("33-intact-entries", LAB.pieces().named(33, "intact-entries").task().alternative()));
 
-        assertThat(judge(files, Map.of("33-intact-entries", Given.ANSWER))).extracting(TaskResult::state)
-            .containsOnly(FILLED_IN_BY_US);
+        assertThat(judge(files, allGiven())).extracting(TaskResult::state).containsOnly(FILLED_IN_BY_US);
     }
 
     @Test
@@ -61,8 +65,10 @@ class TaskJudgeTest {
     void renamed() throws IOException {
         var files = new TreeMap<>(LAB.oursAfter().files());
         files.replaceAll((path, text) -> text.replace("isEnough", "suffices"));
+        var given = allGiven();
+        given.put("33-is-enough", Given.STUB);
 
-        assertThat(judge(files, Map.of("33-is-enough", Given.STUB))).last().extracting(TaskResult::state).isEqualTo(NOT_FOUND);
+        assertThat(judge(files, given)).last().extracting(TaskResult::state).isEqualTo(NOT_FOUND);
     }
 
     @Test
@@ -73,8 +79,10 @@ class TaskJudgeTest {
         var broken = LAB.pieces().named(33, "is-enough");
         files.compute(broken.path(), (path, text) -> text.replace(";\n", "\n"));
         files.put("ownbroker/Scratch.java", "class Scratch { int unfinished(");
+        var given = allGiven();
+        given.putAll(Map.of("33-original", Given.STUB, broken.id(), Given.STUB));
 
-        assertThat(judge(files, Map.of("33-original", Given.STUB, broken.id(), Given.STUB))).extracting(TaskResult::state)
+        assertThat(judge(files, given)).extracting(TaskResult::state)
             .contains(SOLVED).last().matches(state -> !state.isJudged());
     }
 
@@ -85,8 +93,10 @@ class TaskJudgeTest {
         var files = with(Map.of("33-commit-entry", LAB.pieces().named(33, "commit-entry").task().stub(),
             "33-intact-entries", LAB.pieces().named(33, "intact-entries").task().alternative(),
             "33-original", Task.bodyOf("return 1;"), "33-is-enough", Task.bodyOf("return 0;")));
+        var given = allGiven();
+        given.replaceAll((id, answer) -> id.startsWith("33-") ? Given.STUB : answer);
 
-        assertThat(judge(files, Map.of("33-require-next", Given.STUB))).extracting(TaskResult::state)
+        assertThat(judge(files, given)).extracting(TaskResult::state)
             .containsExactly(OPEN, SOLVED, FAILING, SOLVED, FAILING);
     }
 
@@ -100,6 +110,11 @@ class TaskJudgeTest {
         var project = LAB.shared().read(Folders.fill(folder, files), Map.of());
         assertThat(project.with(Given.ANSWER, List.of(task)).get(task.path()))
             .contains("protocol.Errors;", String.join("\n", task.task().body())).doesNotContain(Task.YOUR_TURN);
+    }
+
+    private static Map<String, Given> allGiven() {
+        return new TreeMap<>(LAB.pieces().tasks().stream().filter(task -> task.lab() <= 33)
+            .collect(Collectors.toMap(Piece::id, _ -> Given.ANSWER)));
     }
 
     private static Map<String, String> with(Map<String, List<String>> bodies) {

@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.classroom.running;
 
-import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +12,8 @@ import java.util.TreeMap;
  *
  * @param lab   its number
  * @param tasks of this lab and those before it
- * @param given by the task's id
  */
-record FilledIn(String lab, List<TaskResult> tasks, Map<String, Given> given) {
+record FilledIn(String lab, List<TaskResult> tasks) {
 
     /** The steps share the fate of this lab's tasks. The moment also has the checks of the earlier labs, and so their tasks. */
     Map<Integer, Grade.Score> deduct(Map<Integer, Grade.Score> scores) {
@@ -44,8 +42,7 @@ record FilledIn(String lab, List<TaskResult> tasks, Map<String, Given> given) {
         return among.isEmpty() ? points : points * (int) among.stream().filter(task -> !isOurs(task)).count() / among.size();
     }
 
-    /** An answer that somebody has typed from the book looks the same, but the record doesn't have it. */
     private boolean isOurs(TaskResult task) {
-        return task.state() == TaskResult.State.FILLED_IN_BY_US && given.get(task.id()) == Given.ANSWER;
+        return task.state() == TaskResult.State.FILLED_IN_BY_US;
     }
 }

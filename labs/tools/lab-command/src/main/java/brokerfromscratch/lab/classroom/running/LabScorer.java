@@ -8,6 +8,8 @@ import brokerfromscratch.lab.course.AnswerKey;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.project.Given;
+import brokerfromscratch.lab.project.ProjectRecord;
 import brokerfromscratch.lab.steps.LabFile;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
@@ -68,7 +70,7 @@ public record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra,
         // A check that this system must skip costs its own point, but not the moment's.
         scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, core.stream().allMatch(isTheirs) && outcome.checks().stream()
             .allMatch(check -> !core.contains(check.step()) || check.status() == Status.PASSED || check.wasSkipped())));
-        var ours = new FilledIn(lab.lab(), tasks.results(), submission.work().record().given());
+        var ours = new FilledIn(lab.lab(), tasks.results());
         var hidden = failures(whole, core).stream().filter(failure -> !failures(outcome, core).contains(failure)).toList();
         var notes = Stream.concat(ours.note().stream(), notes(submission).stream()).toList();
         return new Grade(origin, lab.folder(), state(outcome, tasks, isCoreGreen && ours.note().isEmpty()), ours.deduct(scores),
@@ -140,9 +142,10 @@ public record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra,
         if (!key.isPrinted()) {
             return OurShare.NONE;
         }
-        var printed = steps().filter(step -> !leavesTaskToReader(tasksAround(step, tasks)))
+        Predicate<TaskResult> isReaders = task -> isLeftToReader(task, submission.work().record());
+        var printed = steps().filter(step -> tasksAround(step, tasks).stream().noneMatch(isReaders))
             .filter(step -> key.hasFinishedCode(step, submission.written())).toList();
-        return new OurShare(key.percentOurs(submission.written()).orElse(0L), leavesTaskToReader(tasks), printed);
+        return new OurShare(key.percentOurs(submission.written()).orElse(0L), tasks.stream().anyMatch(isReaders), printed);
     }
 
     /** Returns the tasks of a step. A step without any only provides code for the lab's other tasks, so it gets those. */
@@ -152,8 +155,10 @@ public record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra,
         return ofStep.isEmpty() ? ofLab : ofStep;
     }
 
-    private static boolean leavesTaskToReader(List<TaskResult> tasks) {
-        return tasks.stream().anyMatch(task -> task.state().isWrittenByReader() || task.state() == TaskResult.State.OPEN);
+    /** The record also knows about a task that a syntax error hides. Without it, our answer may be typed from the book. */
+    private static boolean isLeftToReader(TaskResult task, ProjectRecord record) {
+        var hasOwnAnswer = task.state().isWrittenByReader() && !task.hasOurCode();
+        return hasOwnAnswer || task.state() == TaskResult.State.OPEN || record.given().get(task.id()) == Given.STUB;
     }
 
     /** Collects signs of copied code. They cost no points, because code can be the same by chance; the instructor decides. */

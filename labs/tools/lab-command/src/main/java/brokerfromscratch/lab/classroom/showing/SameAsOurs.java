@@ -29,6 +29,6 @@ record SameAsOurs(List<TaskResult> tasks) {
     }
 
     private List<String> methods() {
-        return tasks.stream().filter(task -> Boolean.TRUE.equals(task.sameAsOurs())).map(TaskResult::method).distinct().toList();
+        return tasks.stream().filter(TaskResult::hasOurCode).map(TaskResult::method).distinct().toList();
     }
 }

@@ -93,8 +93,12 @@ final class TaskTable {
             html(String.join(" & ", row.countsFor())), html(grade.origin().file()),
             grade.taskScore().map(Grade.Score::inWords).orElse(withoutScore)
                 + small(row.entry().isCorrected() ? row.notes() : ""),
-            each(tasks, task -> find(row, task).map(found -> cell(found, found.remark())).orElse("<td></td>")),
+            each(tasks, task -> find(row, task).map(found -> cell(found, remarkForInstructor(found))).orElse("<td></td>")),
             each(earlier.entrySet(), each -> each.getKey().inWords() + "<small>" + html(each.getValue()) + "</small>"));
+    }
+
+    private static String remarkForInstructor(TaskResult task) {
+        return task.hasOurCode() ? "same as ours" : task.remark();
     }
 
     /** Returns the table for one person's page, or an empty text if the lab has no tasks. */

@@ -2,7 +2,6 @@ package brokerfromscratch.lab.classroom.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.lab.project.Given;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,7 @@ class FilledInTest {
     @Test
     @DisplayName("a task that we filled in costs its share of the steps and of the moment")
     void share() {
-        var ours = new FilledIn("32", TASKS, Map.of("32-a", Given.ANSWER));
+        var ours = new FilledIn("32", TASKS);
 
         assertThat(ours.deduct(new TreeMap<>(PERFECT)).values()).extracting(Grade.Score::inWords)
             .containsExactly("6 of 9", "1 of 3", "2 of 3");
@@ -28,9 +27,11 @@ class FilledInTest {
     }
 
     @Test
-    @DisplayName("an answer that was typed from the book costs nothing")
+    @DisplayName("an answer that only equals ours costs nothing")
     void typed() {
-        assertThat(new FilledIn("32", TASKS, Map.of()).deduct(PERFECT)).isEqualTo(PERFECT);
+        var typed = new TaskResult("32-a", 1, "Task.32-a", TaskResult.State.SOLVED, "", true);
+
+        assertThat(new FilledIn("32", List.of(typed)).deduct(PERFECT)).isEqualTo(PERFECT);
     }
 
     private static TaskResult task(String id, TaskResult.State state) {
