@@ -33,7 +33,9 @@ public final class GradeCommand implements Callable<Integer> {
         If that doesn't help:
           On any system, use Docker: see "Grade in a container" in book/grading.adoc.
           If you trust everybody, add --trust. Their code can then read and change your files, and use your network""";
-    private static final String OUT = Inbox.OUT;
+    private static final String NO_BOOK = """
+        --out is missing. It names the folder of your grade book, as in --out ../grades. Use the same one every week.
+        If you've graded without --out before, your grade book is the folder %s among those submissions""";
 
     @Parameters(paramLabel = "FOLDER",
         description = "A folder with one file or folder per submission, or a single file or clone. They are never changed.")
@@ -52,7 +54,7 @@ public final class GradeCommand implements Callable<Integer> {
     private Path checks;
 
     @Option(names = "--out", paramLabel = "DIR",
-        description = "The grade book's folder (default: " + OUT + " in FOLDER, or next to a single file or clone).")
+        description = "Required: the grade book's folder. Use the same one every week, so that no task counts twice.")
     private Path out;
 
     @Option(names = "--roster", paramLabel = "CSV",
@@ -107,7 +109,7 @@ public final class GradeCommand implements Callable<Integer> {
     int grade(Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
             throws IOException, InterruptedException {
         var course = Course.of(repository);
-        var options = options(course, repository);
+        var options = options(course);
         var hidden = options.privateFolders(repository);
         if (undo) {
             var output = new Publisher.Options(options.out(), Roster.NONE, withOptional, hidden);
@@ -117,7 +119,8 @@ public final class GradeCommand implements Callable<Integer> {
         return OpenBook.during(run, new Publisher.Options(options.out(), run.roster(), withOptional, hidden), course, terminal);
     }
 
-    private GradeOptions options(Course course, Repository repository) {
+    private GradeOptions options(Course course) {
+        require(out != null, NO_BOOK.formatted(Inbox.EARLIER_BOOK));
         require(jobs >= 1, "--jobs must be at least 1, but it was " + jobs);
         require(lab != null || !undo, "--undo needs --lab");
         require(lab != null || homework == Choice.NOT_MADE, "--homework and --no-homework need --lab");
@@ -126,8 +129,7 @@ public final class GradeCommand implements Callable<Integer> {
         if (only.isPresent() && !only.get().exists()) {
             throw new WrongUse("lab %s has nothing to grade. Labs that exist: %s".formatted(lab, course.existing()));
         }
-        var book = out != null ? out : Inbox.of(folder, repository).folder().resolve(OUT);
-        return new GradeOptions(folder, book, only, tasks, homework, newTeams, Optional.ofNullable(checks),
+        return new GradeOptions(folder, out, only, tasks, homework, newTeams, Optional.ofNullable(checks),
             Optional.ofNullable(roster), withOptional, jobs, again, trust);
     }
 

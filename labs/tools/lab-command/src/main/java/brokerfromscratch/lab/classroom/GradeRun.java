@@ -9,6 +9,7 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.classroom.collecting.Inbox;
 import brokerfromscratch.lab.classroom.collecting.Intake;
 import brokerfromscratch.lab.classroom.collecting.Submission;
+import brokerfromscratch.lab.classroom.deciding.Book;
 import brokerfromscratch.lab.classroom.deciding.Choice;
 import brokerfromscratch.lab.classroom.deciding.Request;
 import brokerfromscratch.lab.classroom.platforms.Roster;
@@ -69,7 +70,7 @@ final class GradeRun implements OpenBook.Work {
         var work = workFolder();
         try {
             var runner = new SubmissionRunner(engines, work, savedOutcomes());
-            announce();
+            announce(book.content());
             var intake = collect(book, work);
             var scoring = new Scoring(options.tasks(), extra, book.content(), intake.wanted());
             var scorers = scoring.scorers(runner, terminal);
@@ -86,7 +87,11 @@ final class GradeRun implements OpenBook.Work {
         }
     }
 
-    private void announce() {
+    private void announce(Book book) {
+        if (book.isEmpty()) {
+            terminal.say("This run begins a new grade book in %s.", options.out());
+            terminal.say("If this class already has one, pass that folder as --out instead, or earlier tasks will count again.");
+        }
         if (options.roster().isPresent()) {
             terminal.say("People in the roster: %d", roster.rows().size());
             roster.remarks().forEach(remark -> terminal.say("  %s", remark));

@@ -81,7 +81,7 @@ class GradeTest {
     @Test
     @DisplayName("tells a student which of the instructor's checks failed, but no message from a run that could read them")
     void privateChecks() throws IOException {
-        assertThat(folder.resolve("sent/lab-grades/feedback/feedback-peeks.html")).content(UTF_8)
+        assertThat(folder.resolve("grades/feedback/feedback-peeks.html")).content(UTF_8)
             .contains("expected 2, got 0", "it did not pass").doesNotContain("ExtraCheck");
         assertThat(row("peeks")).contains("seen class minibroker.segment.ExtraCheck");
     }
@@ -97,7 +97,7 @@ class GradeTest {
     @DisplayName("shows a name as text, not as a formula or as HTML")
     void text() throws IOException {
         assertThat(row("renamed.zip")).startsWith("\"'=<b>\"\"A\"\"\",");
-        assertThat(Files.readString(folder.resolve("sent/lab-grades/grades.html"))).contains("=&lt;b&gt;").doesNotContain("=<b>");
+        assertThat(Files.readString(folder.resolve("grades/grades.html"))).contains("=&lt;b&gt;").doesNotContain("=<b>");
     }
 
     @Test
@@ -145,8 +145,8 @@ class GradeTest {
     }
 
     private static int grade(SubmissionRunner.Engines engines) throws Exception {
-        return CommandLine.populateCommand(new GradeCommand(), path("sent"), "--checks", path("extra"), "--jobs", "1")
-            .grade(small.repository(), TERMINAL, engines);
+        return CommandLine.populateCommand(new GradeCommand(), path("sent"), "--out", path("grades"), "--checks", path("extra"),
+            "--jobs", "1").grade(small.repository(), TERMINAL, engines);
     }
 
     private static String path(String name) {
@@ -154,7 +154,7 @@ class GradeTest {
     }
 
     private static String row(String file) throws IOException {
-        return Files.readAllLines(folder.resolve("sent/lab-grades/grades.csv")).stream()
+        return Files.readAllLines(folder.resolve("grades/grades.csv")).stream()
             .filter(line -> line.contains(",\"" + file + "\",")).findFirst().orElseThrow();
     }
 }

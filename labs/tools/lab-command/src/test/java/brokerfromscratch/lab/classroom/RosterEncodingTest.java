@@ -66,7 +66,8 @@ class RosterEncodingTest {
 
     private String graded(List<String> options) throws Exception {
         var printed = new ArrayList<Terminal.Said>();
-        var arguments = Stream.concat(Stream.of(folder.resolve("sent").toString(), "--lab", "02"), options.stream());
+        var arguments = Stream.concat(Stream.of(folder.resolve("sent").toString(), "--lab", "02", "--out",
+            folder.resolve("grades").toString()), options.stream());
         CommandLine.populateCommand(new GradeCommand(), arguments.toArray(String[]::new))
             .grade(new SmallClass(folder).repository(), Terminal.recording(printed), null);
         return String.join("\n", printed.stream().map(Terminal.Said::text).toList());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.classroom.book.GradeBook;
 import brokerfromscratch.lab.classroom.collecting.Inbox;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -124,6 +126,29 @@ class TwoRunsTest {
             return theirs;
         })).isInstanceOf(LabException.class).hasMessageContaining("has changed during this run");
         assertThat(out.resolve("book/without-a-lab.json")).content(UTF_8).isEqualTo(theirs);
+    }
+
+    @Test
+    @DisplayName("doesn't say that it begins a new grade book, unless --out names another folder")
+    void newBook() throws Exception {
+        assertThat(printedBy(command("monday", out))).contains("begins a new grade book in " + out);
+        assertThat(printedBy(command("friday", out))).doesNotContain("new grade book");
+        assertThat(printedBy(command("friday", folder.resolve("grades-2")))).contains("begins a new grade book");
+    }
+
+    @Test
+    @DisplayName("is refused without --out, and creates nothing")
+    void withoutBook() {
+        var command = CommandLine.populateCommand(new GradeCommand(), folder.resolve("friday").toString());
+
+        assertThatThrownBy(() -> printedBy(command)).isInstanceOf(WrongUse.class).hasMessageContaining("--out is missing");
+        assertThat(folder.resolve("friday").toFile().list()).containsExactly("cem.zip");
+    }
+
+    private String printedBy(GradeCommand command) throws Exception {
+        var printed = new ArrayList<Terminal.Said>();
+        command.grade(small.repository(), Terminal.recording(printed), null);
+        return printed.stream().map(Terminal.Said::text).collect(Collectors.joining("\n"));
     }
 
     /** Runs the action when the first run prints its warning, which is after it has read the book. */

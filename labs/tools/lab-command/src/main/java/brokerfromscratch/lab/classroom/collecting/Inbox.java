@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  * @param single the only one of them that is graded; null for all
  */
 public record Inbox(Path folder, Path single) {
-    /** The default folder of the grade book. */
-    public static final String OUT = "lab-grades";
+    /** Releases up to 26 put a grade book of this name among the submissions, unless {@code --out} named another folder. */
+    public static final String EARLIER_BOOK = "lab-grades";
     /** The folder for copies of edited files. It's never a submission, so its name is one that no person or team would have. */
     public static final String BACKUPS = "grade-backups";
 
-    private static final String NO_SUBMISSION = "(?i)\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini|.*\\.csv|" + OUT
+    private static final String NO_SUBMISSION = "(?i)\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini|.*\\.csv|" + EARLIER_BOOK
         + "|" + BACKUPS + "|(moodle|canvas)-feedback-\\d\\d-.*\\.zip";
 
     public static Inbox of(Path named, Repository repository) {

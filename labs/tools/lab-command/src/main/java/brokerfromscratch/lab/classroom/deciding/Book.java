@@ -64,6 +64,11 @@ public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<
         return labs.values().stream().mapToInt(LabRecord::position).max().orElse(0);
     }
 
+    /** Returns true if no file has been graded. */
+    public boolean isEmpty() {
+        return labs.isEmpty() && strays.isEmpty();
+    }
+
     public Optional<LabRecord> lab(String name) {
         return Optional.ofNullable(labs.get(name));
     }
