@@ -30,7 +30,12 @@ record GradeOptions(Path folder, Path out, Optional<CourseLab> only, Choice task
 
     /** Returns the command that grades the same submissions with other options. */
     String commandWith(String options) {
-        return LearnerContext.type("grade", OperatingSystem.quotedForShell(folder.toString()), options, "--out",
+        return commandFor(folder.toString(), options);
+    }
+
+    /** Returns the command that grades other submissions into the same grade book. */
+    String commandFor(String source, String options) {
+        return LearnerContext.type("grade", OperatingSystem.quotedForShell(source), options, "--out",
             OperatingSystem.quotedForShell(out.toString()))
             + (withOptional ? " --with-optional" : "") + (trust ? " --trust" : "");
     }

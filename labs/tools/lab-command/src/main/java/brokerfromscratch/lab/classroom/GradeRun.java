@@ -12,6 +12,7 @@ import brokerfromscratch.lab.classroom.collecting.Submission;
 import brokerfromscratch.lab.classroom.deciding.Book;
 import brokerfromscratch.lab.classroom.deciding.Choice;
 import brokerfromscratch.lab.classroom.deciding.Request;
+import brokerfromscratch.lab.classroom.deciding.WaitingFile;
 import brokerfromscratch.lab.classroom.platforms.Roster;
 import brokerfromscratch.lab.classroom.platforms.RosterFile;
 import brokerfromscratch.lab.classroom.running.ExtraChecks;
@@ -26,6 +27,7 @@ import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -108,6 +110,8 @@ final class GradeRun implements OpenBook.Work {
         var setsHomework = stored.isPresent() && options.homework() != Choice.NOT_MADE;
         if (intake.isForOtherLabs() && !setsHomework) {
             MarksReport.tellOtherFiles(intake.others(), only, book.content(), options::commandWith, terminal);
+            new MarksReport(new Term(book.content()), terminal).tellWaiting(only.folder(), options.source(), options::commandFor);
+            book.publisher().stored().save(book.content().settingAside(forOtherLabs(intake)));
             throw new WrongUse("no file in %s was made for lab %s. No mark has changed".formatted(options.folder(), only.lab()));
         }
         return intake;
@@ -117,7 +121,21 @@ final class GradeRun implements OpenBook.Work {
         var labs = Stream.concat(intake.wanted().stream().map(Submission::lab).filter(Objects::nonNull), options.only().stream())
             .map(CourseLab::folder).collect(Collectors.toCollection(TreeSet::new));
         return new Request(options.source(), labs, scoring.byLab(), options.tasks(), options.homework(), options.newTeams(),
-            roster);
+            roster, forOtherLabs(intake));
+    }
+
+    /** Includes the files that this run counts as homework, because they don't count in their own labs yet. */
+    private List<WaitingFile> forOtherLabs(Intake intake) {
+        if (options.only().isEmpty()) {
+            return List.of();
+        }
+        var files = new ArrayList<WaitingFile>();
+        for (var file : Stream.concat(intake.wanted().stream(), intake.others().stream()).toList()) {
+            var itsLabs = file.madeFor().flatMap(course::find).map(List::of).orElse(file.elsewhere());
+            itsLabs.stream().filter(lab -> !lab.equals(options.only().get())).forEach(lab -> files.add(new WaitingFile(
+                lab.folder(), inbox.smallestSourceOf(file).toString(), Grade.Origin.of(file, inbox.folder().toString()))));
+        }
+        return files;
     }
 
     private static void publishOnCtrlC(SubmissionRunner runner, RunEnd end) {
@@ -130,7 +148,9 @@ final class GradeRun implements OpenBook.Work {
     private void summarize(Term term, Request request, List<Grade> grades, Intake intake) {
         new GradeSummary(term, request.labs(), grades, roster, terminal).tell(options.out(), repository);
         MarksReport.tellOtherFiles(intake.others(), options.only().orElse(null), term.book(), options::commandWith, terminal);
-        new MarksReport(term, terminal).tellOtherLabs(grades, options::commandWith);
+        var report = new MarksReport(term, terminal);
+        report.tellOtherLabs(grades, options::commandWith);
+        request.labs().forEach(lab -> report.tellWaiting(lab, options.source(), options::commandFor));
     }
 
     private Path savedOutcomes() {

@@ -2,9 +2,11 @@ package brokerfromscratch.lab.classroom;
 
 import static brokerfromscratch.lab.tasks.TaskResult.State.OPEN;
 import static brokerfromscratch.lab.tasks.TaskResult.State.SOLVED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.classroom.common.TextFiles;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Has the options and messages that {@link RandomTermsTest} doesn't look at. */
 @DisplayName("Over the weeks")
@@ -69,6 +73,37 @@ class WeeksTest {
         assertThat(instructor.grade("in", "--lab=31")).contains("1.zip (Ada) doesn't count in lab 31", "add --homework");
         assertThat(instructor.marks(31)).containsExactly("Bo 0");
         assertThat(instructor.grade("in", "--lab=32")).contains("1 that count in lab 31").doesNotContain("2.zip");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"one, --no-homework, one/2.zip", "one, --homework, one/2.zip", "one/Dee_7_assignsubmission_file, --tasks, one"})
+    @DisplayName("a file that came early is named when its lab is graded, with the command that credits it")
+    void early(String place, String option, String source) throws Exception {
+        handIn("one", "Ada", 31, SOLVED);
+        handIn(place, "Dee", 32, SOLVED);
+        handIn("two", "Ada", 32, SOLVED);
+        instructor.grade("one", "--lab=31", option, instructor.roster("Name\nAda\nBo\nDee"));
+
+        assertThat(instructor.grade("two", "--lab=32")).contains("(Dee) came with another lab's",
+            "missing    32-own-records: Bo\n",
+            OperatingSystem.quotedForShell(instructor.folder().resolve(source).toString()) + " --lab 32 --out");
+        assertThat(instructor.table("totals.csv").getLast()).containsEntry("not graded", "32-own-records");
+        assertThat(instructor.out().resolve("feedback/feedback-Dee.html")).content(UTF_8).contains("isn't graded in this one");
+
+        assertThat(instructor.grade(source, "--lab=32")).doesNotContain("waiting");
+        assertThat(instructor.marks(32)).containsExactly("Ada 0", "Bo", "Dee 0");
+    }
+
+    @Test
+    @DisplayName("an early file that was refused alone is remembered, too, and waits again if its run is taken back")
+    void earlyAndAlone() throws Exception {
+        handIn("one", "Dee", 32, SOLVED);
+        handIn("two", "Ada", 32, SOLVED);
+        assertThatThrownBy(() -> instructor.grade("one", "--lab=31")).hasMessageContaining("no file in");
+        instructor.grade("one", "--lab=32");
+        instructor.grade("one", "--lab=32", "--undo");
+
+        assertThat(instructor.grade("two", "--lab=32")).contains("1.zip (Dee) came with another lab's files");
     }
 
     @Test

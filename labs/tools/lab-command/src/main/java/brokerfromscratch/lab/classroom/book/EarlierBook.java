@@ -139,7 +139,7 @@ final class EarlierBook {
         var labs = new TreeMap<String, LabRecord>();
         options.keySet().forEach(lab -> labs.put(lab, record(lab, labs.size() + 1, totals)));
         var strays = labs.containsKey(STRAYS) ? labs.remove(STRAYS).versions() : List.<Version>of();
-        return new Book(people.all(), labs, strays, List.of());
+        return new Book(people.all(), labs, strays, List.of(), List.of());
     }
 
     /** Returns the table if it's as {@code grade} has written it. */

@@ -12,6 +12,7 @@ import brokerfromscratch.lab.classroom.deciding.LabRecord;
 import brokerfromscratch.lab.classroom.deciding.People;
 import brokerfromscratch.lab.classroom.deciding.Person;
 import brokerfromscratch.lab.classroom.deciding.Version;
+import brokerfromscratch.lab.classroom.deciding.WaitingFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Stores a {@link Book} in the folder {@code book}: one file for each lab, and one for the people. */
+/** Stores a {@link Book} in the folder {@code book}: one file for each lab, one for the people, and two for other files. */
 public final class GradeBook {
     public static final String FOLDER = "book";
     /** It's beside that folder. Its name is hidden, so it's never taken for a submission, or opened as a part of one. */
@@ -31,9 +32,10 @@ public final class GradeBook {
 
     private static final String PEOPLE = "people.json";
     private static final String STRAYS = "without-a-lab.json";
+    private static final String SET_ASIDE = "set-aside.json";
     private static final String OF_LAB = "\\d\\d-[a-z-]+\\.json";
     static final String WITH_GRADES = OF_LAB + "|" + STRAYS;
-    private static final String ALL = WITH_GRADES + "|" + PEOPLE;
+    private static final String ALL = WITH_GRADES + "|" + SET_ASIDE + "|" + PEOPLE;
     /** Saving needs room for the book, and for the tables and pages, which repeat it. */
     private static final int COPIES_OF_BOOK = 3;
     private static final int BYTES_PER_PAGE = 24 << 10;
@@ -47,6 +49,9 @@ public final class GradeBook {
 
     /** The content of {@code without-a-lab.json}. */
     record Strays(int schema, List<Version> versions) {}
+
+    /** The content of {@code set-aside.json}. */
+    record SetAside(int schema, List<WaitingFile> files) {}
 
     record Head(int schema) {}
 
@@ -85,8 +90,10 @@ public final class GradeBook {
         asRead.keySet().stream().filter(name -> name.matches(OF_LAB)).map(name -> read(folder.resolve(name), LabRecord.class))
             .forEach(record -> labs.put(record.lab(), EarlierNotes.converted(record)));
         var strays = asRead.containsKey(STRAYS) ? read(folder.resolve(STRAYS), Strays.class).versions : List.<Version>of();
+        var setAside = asRead.containsKey(SET_ASIDE) ? read(folder.resolve(SET_ASIDE), SetAside.class).files
+            : List.<WaitingFile>of();
         var everybody = read(folder.resolve(PEOPLE), Everybody.class);
-        return new Book(everybody.people, labs, strays, everybody.corrections);
+        return new Book(everybody.people, labs, strays, setAside, everybody.corrections);
     }
 
     private int schemaOf(String name) {
@@ -149,6 +156,9 @@ public final class GradeBook {
         }
         if (!book.strays().isEmpty()) {
             texts.put(STRAYS, TextFiles.JSON.writeValueAsString(new Strays(LabRecord.SCHEMA, book.strays())));
+        }
+        if (!book.setAside().isEmpty()) {
+            texts.put(SET_ASIDE, TextFiles.JSON.writeValueAsString(new SetAside(LabRecord.SCHEMA, book.setAside())));
         }
         return texts;
     }

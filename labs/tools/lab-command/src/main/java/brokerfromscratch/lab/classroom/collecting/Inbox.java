@@ -37,8 +37,22 @@ public record Inbox(Path folder, Path single) {
         if (Folders.real(path).equals(Folders.real(repository.root()))) {
             throw new WrongUse(named + " is the clone you are grading with. Name a submission, or a folder that contains them");
         }
-        return Files.isDirectory(path) && !Files.exists(path.resolve("labs/pom.xml")) ? new Inbox(path, null)
-            : new Inbox(path.getParent(), path);
+        return isSingle(path) ? new Inbox(path.getParent(), path) : new Inbox(path, null);
+    }
+
+    /** Returns true for one file or clone. Any other folder holds several submissions. */
+    private static boolean isSingle(Path path) {
+        return !Files.isDirectory(path) || Files.exists(path.resolve("labs/pom.xml"));
+    }
+
+    /** Returns what to name to grade a submission with as few others as possible, because a clone would count in any lab. */
+    public Path smallestSourceOf(Submission submission) {
+        if (single != null) {
+            return single;
+        }
+        var name = submission.file().split("/")[0];
+        var isUnpackedUpload = submission.sender().label().equals(name);
+        return !isUnpackedUpload && isSingle(folder.resolve(name)) ? folder.resolve(name) : folder;
     }
 
     /** Returns the files and folders to grade, and at least one. */

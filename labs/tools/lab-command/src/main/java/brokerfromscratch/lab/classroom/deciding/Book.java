@@ -14,11 +14,12 @@ import java.util.stream.Stream;
  *
  * @param labs        by their names, such as {@code 02-segments}
  * @param strays      the files whose lab isn't known, for example because they can't be read. They earn nothing
+ * @param setAside    the files that were found while another lab was graded. They stay here, so that an undo forgets none
  * @param corrections as the last run has read them
  */
-public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<Version> strays,
+public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<Version> strays, List<WaitingFile> setAside,
         List<Corrections.Row> corrections) {
-    public static final Book EMPTY = new Book(List.of(), Collections.emptySortedMap(), List.of(), List.of());
+    public static final Book EMPTY = new Book(List.of(), Collections.emptySortedMap(), List.of(), List.of(), List.of());
 
     /** Returns the book after a run that has given these grades. */
     public Book after(Request request, List<Grade> grades) {
@@ -31,7 +32,7 @@ public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<
             next.findSigners(lab);
             next.decideMarks(lab);
         }
-        return next.finish();
+        return next.finish().settingAside(request.forOtherLabs());
     }
 
     /** Returns the book without one run of a lab. */
@@ -43,11 +44,26 @@ public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<
     }
 
     public Book with(Corrections file) {
-        return new Book(people, labs, strays, file.rowsFor(this));
+        return new Book(people, labs, strays, setAside, file.rowsFor(this));
+    }
+
+    /** Remembers those of these files that their own labs haven't graded. */
+    public Book settingAside(List<WaitingFile> found) {
+        var added = found.stream().filter(file -> isWaiting(file) && setAside.stream().noneMatch(file::isSameAs));
+        return new Book(people, labs, strays, Stream.concat(setAside.stream(), added).toList(), corrections);
+    }
+
+    /** Returns the files for a lab that were set aside, and that it still hasn't graded. */
+    public List<WaitingFile> waitingFor(String lab) {
+        return setAside.stream().filter(file -> file.lab().equals(lab) && isWaiting(file)).toList();
+    }
+
+    private boolean isWaiting(WaitingFile file) {
+        return lab(file.lab()).filter(file::isGradedIn).isEmpty();
     }
 
     public Book withPeople(List<Person> others) {
-        return new Book(others, labs, strays, corrections);
+        return new Book(others, labs, strays, setAside, corrections);
     }
 
     /** An instructor who goes back to an earlier lab may pass that week's roster, which is out of date. */

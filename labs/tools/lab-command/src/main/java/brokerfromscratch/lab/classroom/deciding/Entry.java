@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One version of a hand-in, one correction, or one person who has handed in nothing.
+ * One version of a hand-in, one correction, or one person without a graded file.
  *
  * @param people    their first keys
  * @param countsFor those of them whose mark this is
@@ -19,9 +19,9 @@ public record Entry(List<Integer> people, List<Integer> countsFor, Grade grade, 
         return new Entry(List.of(person), List.of(person), overruled, Version.Credit.NOBODY, Optional.of(correction), List.of());
     }
 
-    static Entry missing(int person, String lab) {
-        return new Entry(List.of(person), List.of(person), Grade.missing(lab), Version.Credit.NOBODY, Optional.empty(),
-            List.of());
+    /** @param grade says that nothing was handed in, or that a file is waiting */
+    static Entry withoutMark(int person, Grade grade) {
+        return new Entry(List.of(person), List.of(person), grade, Version.Credit.NOBODY, Optional.empty(), List.of());
     }
 
     public boolean isCorrected() {
@@ -32,9 +32,14 @@ public record Entry(List<Integer> people, List<Integer> countsFor, Grade grade, 
         return !isCorrected() && grade.state() == Grade.State.MISSING;
     }
 
-    /** Returns false if it must be run again, or has a task that couldn't be judged. */
+    public boolean isWaiting() {
+        return grade.state() == Grade.State.WAITING;
+    }
+
+    /** Returns false if it's waiting, must be run again, or has a task that couldn't be judged. */
     public boolean isFinal() {
-        return isCorrected() || !List.of(Grade.State.RUN_AGAIN, Grade.State.NOT_GRADED).contains(grade.state());
+        var unfinished = List.of(Grade.State.WAITING, Grade.State.RUN_AGAIN, Grade.State.NOT_GRADED);
+        return isCorrected() || !unfinished.contains(grade.state());
     }
 
     public Optional<Points> core() {

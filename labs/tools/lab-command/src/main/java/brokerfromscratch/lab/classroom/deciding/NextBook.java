@@ -112,7 +112,7 @@ final class NextBook {
     /** Returns the new book, without the labs and the guests that no longer have a file. */
     Book finish() {
         labs.values().removeIf(lab -> lab.versions().isEmpty());
-        var book = new Book(people.all(), labs, strays, before.corrections());
+        var book = new Book(people.all(), labs, strays, before.setAside(), before.corrections());
         var signers = Stream.concat(book.versions(), strays.stream()).flatMap(version -> version.people().stream())
             .collect(Collectors.toSet());
         return book.withPeople(people.all().stream()

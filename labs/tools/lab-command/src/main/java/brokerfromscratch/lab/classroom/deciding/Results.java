@@ -42,8 +42,31 @@ public final class Results {
             withMark.add(person);
         }
         addVersions(rules.competing(), best);
-        book.people().stream().filter(person -> person.standing() == Person.Standing.ENROLLED).map(Person::key)
-            .filter(person -> !withMark.contains(person)).forEach(person -> entries.add(Entry.missing(person, lab.lab())));
+        addWithoutMark(lab, book.people().stream().filter(person -> !withMark.contains(person.key())).toList());
+    }
+
+    private void addWithoutMark(LabRecord lab, List<Person> others) {
+        var waiting = waitingByPerson(lab);
+        for (var person : others) {
+            if (waiting.containsKey(person.key())) {
+                entries.add(Entry.withoutMark(person.key(), waiting.get(person.key())));
+            } else if (person.standing() == Person.Standing.ENROLLED) {
+                entries.add(Entry.withoutMark(person.key(), Grade.missing(lab.lab())));
+            }
+        }
+    }
+
+    /** The search gets a copy of the people, because it adds a guest for an unknown name. */
+    private Map<Integer, Grade> waitingByPerson(LabRecord lab) {
+        var files = book.waitingFor(lab.lab()).stream().map(file -> Grade.waiting(file.origin(), file.lab())).toList();
+        if (files.isEmpty()) {
+            return Map.of();
+        }
+        var signers = new Signers(new People(book.people()), files);
+        var byPerson = new HashMap<Integer, Grade>();
+        files.forEach(file -> signers.of(file, List.of(), lab.options().teams()).people()
+            .forEach(person -> byPerson.put(person, file)));
+        return byPerson;
     }
 
     /** They earn nothing, but one of them is on its author's page, with the reason. */

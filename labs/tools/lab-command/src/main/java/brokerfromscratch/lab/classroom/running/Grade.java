@@ -39,7 +39,7 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
     public static final Comparator<Grade> BY_MERIT = Comparator.comparingInt(Grade::rank).thenComparingInt(Grade::rankInTie);
 
     public enum State {
-        CORE_GREEN, INCOMPLETE, BY_TASKS, NOT_GRADED, RUN_AGAIN, MISSING;
+        CORE_GREEN, INCOMPLETE, BY_TASKS, NOT_GRADED, RUN_AGAIN, MISSING, WAITING;
 
         public String inWords() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -80,7 +80,7 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
             String hash, String given) {
         public static final Origin NONE = new Origin("", "", Sender.NONE, "", "", "", "", "", "");
 
-        static Origin of(Submission sent, String folder) {
+        public static Origin of(Submission sent, String folder) {
             return new Origin(folder, sent.file(), sent.sender(), sent.who(), sent.sheet().name(), sent.sheet().time(),
                 sent.madeFor().orElse(""), TextFiles.hash(sent.written().toString()),
                 TextFiles.hash(sent.given() + " " + new TreeMap<>(sent.work().record().given())));
@@ -127,6 +127,10 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
         return without(Origin.NONE, lab, State.MISSING, "nothing was handed in");
     }
 
+    public static Grade waiting(Origin origin, String lab) {
+        return without(origin, lab, State.WAITING, "it arrived with the files of another lab, and isn't graded in this one yet");
+    }
+
     static Grade without(Origin origin, String lab, State state, String why) {
         return new Grade(origin, lab, state, Map.of(), List.of(), List.of(why), List.of(), Copies.NONE, List.of());
     }
@@ -158,7 +162,7 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
             case RUN_AGAIN, NOT_GRADED -> old;
             case BY_TASKS -> new Grade(origin, lab, old.state, old.scores, old.stretch, old.failures, notes, copies, tasks,
                 counted, ourShare);
-            case CORE_GREEN, INCOMPLETE, MISSING -> this;
+            case CORE_GREEN, INCOMPLETE, MISSING, WAITING -> this;
         };
     }
 

@@ -81,7 +81,8 @@ record FeedbackZip(Term term, Feedback feedback, Imports imports, Terminal termi
             terminal.tell("hand back", "%s have different marks or remarks in %s, so give each their own page",
                 String.join(" & ", people), lab);
         }
-        var hasMark = term.counted(people.getFirst(), lab).filter(row -> !row.entry().isMissing()).isPresent();
+        var hasMark = term.counted(people.getFirst(), lab).map(Row::entry)
+            .filter(mark -> !mark.isMissing() && !mark.isWaiting()).isPresent();
         return sections.size() > 1 || !hasMark ? Optional.empty() : Optional.of(TableEscapes.page("Feedback for "
             + String.join(" & ", people), "<p>" + feedback.rules() + "</p>\n" + sections.getFirst()).getBytes(UTF_8));
     }

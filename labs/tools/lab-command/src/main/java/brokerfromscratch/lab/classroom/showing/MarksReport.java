@@ -8,6 +8,7 @@ import brokerfromscratch.lab.classroom.deciding.Correction;
 import brokerfromscratch.lab.classroom.deciding.Corrections;
 import brokerfromscratch.lab.classroom.deciding.Homework;
 import brokerfromscratch.lab.classroom.deciding.LabRecord;
+import brokerfromscratch.lab.classroom.deciding.WaitingFile;
 import brokerfromscratch.lab.classroom.running.Grade;
 import brokerfromscratch.lab.course.CourseLab;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,8 +56,9 @@ public record MarksReport(Term term, Terminal terminal) {
     }
 
     private static String inWords(Optional<Row> mark) {
-        return mark.map(row -> row.result() + row.entry().optional().filter(points -> points.value().signum() > 0)
-            .map(points -> " (" + points.value() + " optional)").orElse("")).orElse("missing");
+        return mark.filter(row -> !row.entry().isWaiting()).map(row -> row.result() + row.entry().optional()
+            .filter(points -> points.value().signum() > 0).map(points -> " (" + points.value() + " optional)").orElse(""))
+            .orElse("missing");
     }
 
     /**
@@ -80,6 +83,27 @@ public record MarksReport(Term term, Terminal terminal) {
                         : "ask for a file made for that lab, or give the points in " + Corrections.FILE);
                 }
             });
+    }
+
+    /**
+     * Names the files for a lab that came with another lab's, and don't count yet.
+     *
+     * @param graded  the folder or file of this run
+     * @param command returns the command that grades a folder or file with some options
+     */
+    public void tellWaiting(String lab, String graded, BinaryOperator<String> command) {
+        var bySource = term.book().waitingFor(lab).stream()
+            .collect(Collectors.groupingBy(WaitingFile::source, TreeMap::new, Collectors.toList()));
+        bySource.forEach((source, files) -> {
+            files.forEach(file -> terminal.tell("waiting", "%s: %s (%s) came with another lab's files, and doesn't count yet",
+                lab, file.origin().file(), file.origin().name()));
+            if (source.equals(graded)) {
+                terminal.tell("", "That is no longer in %s. Ask for it again, or give the points in %s.", source,
+                    Corrections.FILE);
+            } else {
+                terminal.tell("", "To count that: %s", command.apply(source, "--lab " + LabRecord.numberOf(lab)));
+            }
+        });
     }
 
     /** Names the labs that own the same tasks, and those in which a file of this run would earn more as homework. */

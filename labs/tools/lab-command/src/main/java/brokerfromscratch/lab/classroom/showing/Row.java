@@ -78,6 +78,10 @@ record Row(Entry entry, List<String> people, List<String> countsFor, String copi
         if (grade().isLater()) {
             notes.add("It was made for lab " + grade().week() + ".");
         }
+        if (entry.isWaiting()) {
+            notes.add("%s in %s waits to be graded with --lab %s.".formatted(grade().origin().file(), grade().origin().folder(),
+                grade().labNumber()));
+        }
         return notes;
     }
 

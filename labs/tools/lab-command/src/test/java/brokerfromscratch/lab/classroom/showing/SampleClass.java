@@ -63,7 +63,7 @@ public record SampleClass(List<Grade> grades, Roster roster) {
         grades.stream().filter(Grade::hasResults)
             .forEach(grade -> counting.put(grade.lab(), grade.scores().isEmpty() ? Counting.TASKS : Counting.CHECKS));
         return new Request("week", new TreeSet<>(grades.stream().map(Grade::lab).toList()), counting, Choice.NOT_MADE, homework,
-            false, roster);
+            false, roster, List.of());
     }
 
     /** @param rows each has a name, and perhaps a comma and aliases */
