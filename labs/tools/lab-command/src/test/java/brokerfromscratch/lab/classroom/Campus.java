@@ -5,6 +5,8 @@ import brokerfromscratch.lab.classroom.RandomTerm.Kind;
 import brokerfromscratch.lab.classroom.RandomTerm.Student;
 import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -100,8 +102,11 @@ final class Campus {
             + lab + ".csv");
         for (var row : Files.exists(file) ? SampleTerm.rowsOf(file) : List.<Map<String, String>>of()) {
             var grade = row.keySet().stream().filter(title -> title.matches("Grade|Lab .*\\((7\\d|of 100)\\)")).findFirst();
-            term.students.stream().filter(student -> row.containsValue(student.address()))
-                .forEach(student -> enter(student, week, row.get(grade.orElseThrow())));
+            var points = new BigDecimal(row.get(grade.orElseThrow()));
+            if (kind != Kind.WORKSHEET || points.signum() > 0) {            // Moodle 5.3 skips a zero in a worksheet
+                term.students.stream().filter(student -> row.containsValue(student.address()))
+                    .forEach(student -> enter(student, week, points.setScale(2, RoundingMode.HALF_UP).toString()));
+            }
         }
     }
 }

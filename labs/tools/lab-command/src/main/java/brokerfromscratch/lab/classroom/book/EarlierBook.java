@@ -176,7 +176,7 @@ final class EarlierBook {
                 return versions.size() - 1;
             })));
         options.get(lab).teams().values().removeIf(List::isEmpty);
-        return new LabRecord(LabRecord.SCHEMA, lab, position, options.get(lab), versions, positions, List.of());
+        return new LabRecord(LabRecord.SCHEMA, lab, position, options.get(lab), versions, positions, List.of(), List.of());
     }
 
     /** Names are matched by other rules today. Where that shows, a person gets the file that has the table's points. */

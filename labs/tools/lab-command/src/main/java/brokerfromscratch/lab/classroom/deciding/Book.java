@@ -32,6 +32,7 @@ public record Book(List<Person> people, SortedMap<String, LabRecord> labs, List<
             next.findSigners(lab);
             next.decideMarks(lab);
         }
+        request.roster().worksheet().ifPresent(sheet -> next.rememberWorksheet(sheet, request));
         return next.finish().settingAside(request.forOtherLabs());
     }
 

@@ -1,7 +1,9 @@
 package brokerfromscratch.lab.classroom.deciding;
 
+import brokerfromscratch.lab.classroom.platforms.Sender;
 import brokerfromscratch.lab.classroom.running.Grade;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,13 +12,14 @@ import java.util.stream.Stream;
 /**
  * All that a grade book knows about one lab. It's the content of that lab's file.
  *
- * @param lab      such as {@code 02-segments}
- * @param position among the labs, in the order in which they were first graded
- * @param marks    by person, the position of the version that counts. Whoever changes the versions must decide them again
- * @param runs     those that can be undone, the oldest first
+ * @param lab       such as {@code 02-segments}
+ * @param position  among the labs, in the order in which they were first graded
+ * @param marks     by person, the position of the version that counts. Whoever changes the versions must decide them again
+ * @param runs      those that can be undone, the oldest first
+ * @param worksheet the participants' numbers in Moodle's worksheet for this lab; empty if none is known
  */
 public record LabRecord(int schema, String lab, int position, LabOptions options, List<Version> versions,
-        SortedMap<Integer, Integer> marks, List<Run> runs) {
+        SortedMap<Integer, Integer> marks, List<Run> runs, List<String> worksheet) {
     public static final int SCHEMA = 3;
 
     /**
@@ -31,8 +34,12 @@ public record LabRecord(int schema, String lab, int position, LabOptions options
         }
     }
 
+    public LabRecord {
+        worksheet = Objects.requireNonNullElse(worksheet, List.of());
+    }
+
     static LabRecord empty(String lab, int position) {
-        return new LabRecord(SCHEMA, lab, position, LabOptions.NONE, List.of(), new TreeMap<>(), List.of());
+        return new LabRecord(SCHEMA, lab, position, LabOptions.NONE, List.of(), new TreeMap<>(), List.of(), List.of());
     }
 
     /** Returns {@code 02} for {@code 02-segments}. */
@@ -51,12 +58,21 @@ public record LabRecord(int schema, String lab, int position, LabOptions options
         return versions.stream().filter(each -> each.grade().isForItsLab() && !each.credit().senders().isEmpty()).toList();
     }
 
+    public List<Sender> sendersInMoodle() {
+        return uploads().stream().map(version -> version.grade().origin().sender())
+            .filter(sender -> sender.platform() == Sender.Platform.MOODLE).distinct().toList();
+    }
+
+    LabRecord withWorksheet(List<String> numbers) {
+        return new LabRecord(schema, lab, position, options, versions, marks, runs, numbers);
+    }
+
     public LabRecord withVersions(List<Version> newVersions) {
-        return new LabRecord(schema, lab, position, options, newVersions, marks, runs);
+        return new LabRecord(schema, lab, position, options, newVersions, marks, runs, worksheet);
     }
 
     LabRecord withMarksDecided() {
-        return new LabRecord(schema, lab, position, options, versions, rules().decide(), runs);
+        return new LabRecord(schema, lab, position, options, versions, rules().decide(), runs, worksheet);
     }
 
     /** Drops the marks that an earlier release took from the files of later labs. */
@@ -72,7 +88,7 @@ public record LabRecord(int schema, String lab, int position, LabOptions options
         var run = new Run(number, source, options, all.size() > kept.size() || !newOptions.equals(options));
         var isRepeated = !runs.isEmpty() && run.repeats(runs.getLast());
         return new LabRecord(schema, lab, position, newOptions, all, marks,
-            isRepeated ? runs : Stream.concat(runs.stream(), Stream.of(run)).toList());
+            isRepeated ? runs : Stream.concat(runs.stream(), Stream.of(run)).toList(), worksheet);
     }
 
     /** A version without results lasts only until its folder is graded without it. */
@@ -95,11 +111,14 @@ public record LabRecord(int schema, String lab, int position, LabOptions options
         var left = versions.stream().filter(version -> version.run() != run.number).toList();
         var earlier = runs.stream().filter(each -> each.number < run.number);
         var later = runs.stream().filter(each -> each.number > run.number).toList();
+        var numbers = run.hasChanged ? List.<String>of() : worksheet;       // the wrong run may have had the wrong worksheet
         var hadOptions = run.before.counting() != Counting.UNDECIDED;
         if (hadOptions && later.stream().allMatch(each -> each.before.equals(options))) {
             var rebased = later.stream().map(each -> new Run(each.number, each.source, run.before, each.hasChanged));
-            return new LabRecord(schema, lab, position, run.before, left, marks, Stream.concat(earlier, rebased).toList());
+            return new LabRecord(schema, lab, position, run.before, left, marks, Stream.concat(earlier, rebased).toList(),
+                numbers);
         }
-        return new LabRecord(schema, lab, position, options, left, marks, Stream.concat(earlier, later.stream()).toList());
+        return new LabRecord(schema, lab, position, options, left, marks, Stream.concat(earlier, later.stream()).toList(),
+            numbers);
     }
 }

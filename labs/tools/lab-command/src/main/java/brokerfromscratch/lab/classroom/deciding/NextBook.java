@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom.deciding;
 
+import brokerfromscratch.lab.classroom.platforms.Moodle;
 import brokerfromscratch.lab.classroom.platforms.Roster;
 import brokerfromscratch.lab.classroom.running.Grade;
 import java.util.Comparator;
@@ -107,6 +108,15 @@ final class NextBook {
 
     void decideMarks(String lab) {
         labs.put(lab, labs.get(lab).withMarksDecided());
+    }
+
+    /** With {@code --new-teams}, the instructor says that this is the lab's roster, whichever worksheets came before. */
+    void rememberWorksheet(Moodle.Worksheet sheet, Request request) {
+        var isConfirmed = request.takesNewTeams() && request.labs().size() == 1
+            && sheet.hasMostOf(labs.get(request.labs().getFirst()).sendersInMoodle());
+        var itsLab = isConfirmed ? Optional.of(request.labs().getFirst())
+            : new WorksheetMatch(sheet, labs).labAmong(request.labs());
+        itsLab.ifPresent(lab -> labs.put(lab, labs.get(lab).withWorksheet(sheet.numbers())));
     }
 
     /** Returns the new book, without the labs and the guests that no longer have a file. */

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.classroom.platforms;
 
 import brokerfromscratch.lab.classroom.common.Names;
 import brokerfromscratch.lab.classroom.common.TextFiles;
+import brokerfromscratch.lab.screen.Assignment;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +43,7 @@ public final class Canvas {
         }
 
         @Override
-        public Optional<Assignment> assignmentOf(String lab, int maxPoints, List<Sender> senders) {
+        public Optional<Assignment> assignmentOf(String lab, int maxPoints) {
             var titles = IntStream.range(0, sheet.header().size()).filter(i -> sheet.header().get(i).matches(".*\\(\\d+\\)"))
                 .boxed().collect(Collectors.toMap(i -> i, i -> sheet.header().get(i).replaceFirst("\\(\\d+\\)$", "")));
             return Export.columnOf(lab, titles).flatMap(column -> Export.number(Sheet.at(pointsPossible, column))

@@ -29,7 +29,10 @@ public enum Column {
     PARTICIPANT("identifier|id|identifiant|identificador"),
     GRADE("grade|bewertung|note|calificacion"),
     MAX_GRADE("maximumgrade|bestwertung|notemaximale|calificacionmaxima"),
+    MARKER("marker\\d*"),
+    SUBMITTED("lastmodifiedsubmission"),
     GRADED("lastmodifiedgrade|zuletztgeandertbewertung|dernieremodificationnote|ultimamodificacioncalificacion"),
+
     // corrections.csv
     LAB("lab"),
     POINTS("points"),

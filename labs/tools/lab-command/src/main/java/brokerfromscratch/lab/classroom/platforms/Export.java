@@ -51,12 +51,8 @@ public sealed interface Export permits Canvas.Grades, Moodle.Grades, Moodle.Work
     /** Returns what the name of a file to import begins with. */
     String kind();
 
-    /**
-     * Returns the place of a lab, if there is no doubt about it.
-     *
-     * @param senders of the files that were made for this lab
-     */
-    Optional<Assignment> assignmentOf(String lab, int maxPoints, List<Sender> senders);
+    /** Returns the place of a lab, if there is no doubt about it. */
+    Optional<Assignment> assignmentOf(String lab, int maxPoints);
 
     /** Returns what the instructor can do if a lab has no place. */
     default String remedy(String lab) {

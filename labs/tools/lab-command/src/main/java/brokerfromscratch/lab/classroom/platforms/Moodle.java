@@ -2,15 +2,13 @@ package brokerfromscratch.lab.classroom.platforms;
 
 import brokerfromscratch.lab.classroom.common.Names;
 import brokerfromscratch.lab.classroom.common.TextFiles;
+import brokerfromscratch.lab.screen.Assignment;
 import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,14 +23,14 @@ import java.util.stream.Stream;
  * <pre>
  *   a download    First Last_17_assignsubmission_file/FILE     without folders, an underscore replaces the slash
  *   the grades    First name, Last name, ID number, Email address, Assignment: Lab 02 (Real), ..., Last downloaded
- *   a worksheet   Identifier, [Full name, Email address,] Status, [Group,] Grade, Maximum grade, ..., Last modified (grade)
+ *   a worksheet   Identifier, [Full name, Email address,] Status, [Group,] [Marker,] Grade, Maximum grade, ...
  * </pre>
  */
 public final class Moodle {
     static final Set<String> ANONYMOUS = Set.of("Participant", "Teilnehmerin", "Participante");
 
     private static final Pattern FILE = Pattern.compile("(?<name>.+?)(_(?<id>\\d+))?_assignsubmission_[a-z0-9]+(_.*)?");
-    private static final String DATE = "-|(?=.*\\p{Nd}{4}).*\\p{Nd}[:.h ]+\\p{Nd}\\p{Nd}.*";
+    private static final String NO_DATE = "-";
 
     private Moodle() {}
 
@@ -45,7 +43,7 @@ public final class Moodle {
 
         /** An assignment can have a column for each way to show its grades, and one for feedback. Its first one is used. */
         @Override
-        public Optional<Assignment> assignmentOf(String lab, int maxPoints, List<Sender> senders) {
+        public Optional<Assignment> assignmentOf(String lab, int maxPoints) {
             var header = sheet.header();
             var titles = header.stream().map(title -> title.replaceFirst("\\([^(]*\\)$", "")).toList();
             var firstColumns = IntStream.range(0, header.size()).filter(i -> header.get(i).endsWith(")")
@@ -63,48 +61,84 @@ public final class Moodle {
 
     /** The grading worksheet of one assignment. Moodle finds its columns by their titles, in the instructor's language. */
     public record Worksheet(Sheet sheet) implements Export {
+        /** Moodle 5.3 skips a grade of 0 like an empty cell. It takes this one, and keeps five decimals of it, which are 0. */
+        private static final BigDecimal ZERO = new BigDecimal("0.000001");
+
         @Override
         public String kind() {
             return "moodle-worksheet";
         }
 
-        /** Each assignment has its own numbers, so they show whether it's the right worksheet. Groups keep theirs. */
+        /** A worksheet doesn't name its assignment, so the caller must know that it's this lab's. */
         @Override
-        public Optional<Assignment> assignmentOf(String lab, int maxPoints, List<Sender> senders) {
-            var groups = rows().map(this::group).collect(Collectors.toSet());
-            var numbers = rows().map(this::number).collect(Collectors.toSet());
-            var ids = senders.stream().filter(each -> each.platform() == Sender.Platform.MOODLE
-                && !groups.contains(Names.plain(each.name()))).map(Sender::id).distinct().toList();
-            var isRight = 2 * ids.stream().filter(numbers::contains).count() >= ids.size();
-            var grade = sheet.positions(Column.GRADE).getFirst();
+        public Optional<Assignment> assignmentOf(String lab, int maxPoints) {
             var kept = sheet.positions(Column.PARTICIPANT, Column.NAME, Column.ALIAS, Column.GRADE, Column.MAX_GRADE,
                 Column.GRADED);
             return rows().flatMap(row -> Export.number(sheet.cell(row, Column.MAX_GRADE)).stream()).findFirst()
-                .filter(max -> isRight && max.signum() > 0).map(max -> new Assignment(grade, List.of(max),
+                .filter(max -> max.signum() > 0).map(max -> new Assignment(gradeColumn(), List.of(max),
                     List.of(kept.stream().map(sheet.header()::get).toList()),
-                    (row, grades) -> kept.stream().map(i -> i.equals(grade) ? grades.getFirst() : Sheet.at(row, i)).toList(),
+                    (row, grades) -> toUpload(row, kept, grades.getFirst()),
                     "out of " + max + ", for \"Upload grading worksheet\""));
+        }
+
+        private int gradeColumn() {
+            return sheet.positions(Column.GRADE).getFirst();
+        }
+
+        private List<?> toUpload(List<String> row, List<Integer> kept, BigDecimal grade) {
+            var written = grade.signum() == 0 ? ZERO : grade;
+            return kept.stream().map(column -> column == gradeColumn() ? written : Sheet.at(row, column)).toList();
         }
 
         @Override
         public String remedy(String lab) {
-            return "give --lab and the worksheet of that lab's own assignment, which must be graded in points";
+            return "give --lab and a fresh worksheet of that lab's own assignment, which must be graded in points";
         }
 
         private Stream<List<String>> rows() {
             return sheet.rows().stream().skip(sheet.headerRow() + 1);
         }
 
+        /** Returns the participants' numbers. No other assignment has any of them. */
+        public List<String> numbers() {
+            return rows().map(this::number).filter(number -> !number.isEmpty()).toList();
+        }
+
         public String number(List<String> row) {
             return sheet.cell(row, Column.PARTICIPANT).replaceAll("\\D", "");
         }
 
-        public boolean isSender(List<String> row, Sender sender) {
-            return group(row).isEmpty() ? number(row).equals(sender.id()) : group(row).equals(Names.plain(sender.name()));
+        /**
+         * Returns true if it's the worksheet of an assignment for groups. A column alone doesn't prove that: the instructor may
+         * have added it, and in a language that we don't know, it may have the markers. So the download decides.
+         */
+        public boolean isForGroups(List<Sender> senders) {
+            var groups = rows().map(this::group).filter(group -> !group.isEmpty()).collect(Collectors.toSet());
+            if (senders.stream().anyMatch(sender -> groups.contains(Names.plain(sender.name())))) {
+                return true;
+            }
+            return !groups.isEmpty() && senders.stream().noneMatch(this::isParticipant);
         }
 
-        /** Returns the {@link Names#plain} name of a row's group. It's empty unless the assignment is one for groups. */
-        public String group(List<String> row) {
+        /** A group's id can equal a participant's number by chance, so the name must fit, too. */
+        private boolean isParticipant(Sender sender) {
+            return rows().filter(row -> number(row).equals(sender.id()))
+                .anyMatch(row -> sender.anonymous() || Names.isSame(RosterFile.writtenName(sheet, row), sender.name()));
+        }
+
+        /** Returns true if at least half of these senders have a row, which for a group must also show a submission. */
+        public boolean hasMostOf(List<Sender> senders) {
+            var isForGroups = isForGroups(senders);
+            var rows = rows().filter(row -> !isForGroups || !sheet.cell(row, Column.SUBMITTED).equals(NO_DATE)).toList();
+            var found = senders.stream().filter(sender -> rows.stream().anyMatch(row -> isSender(row, sender, isForGroups)));
+            return 2 * found.count() >= senders.size();
+        }
+
+        public boolean isSender(List<String> row, Sender sender, boolean isForGroups) {
+            return isForGroups ? group(row).equals(Names.plain(sender.name())) : number(row).equals(sender.id());
+        }
+
+        private String group(List<String> row) {
             return Names.plain(sheet.cell(row, Column.TEAM));
         }
     }
@@ -128,25 +162,6 @@ public final class Moodle {
         var isGrades = sheet.has(Column.EXPORTED) || sheet.has(Column.COURSE_TOTAL)
             || sheet.header().stream().anyMatch(title -> title.endsWith(" (Real)"));
         return Optional.ofNullable(sheet.isWorksheet() ? new Worksheet(sheet) : isGrades ? new Grades(sheet) : null);
-    }
-
-    /** Recognizes a worksheet in any language by its cells, and returns English titles by position. Empty for another table. */
-    static Map<Integer, String> titlesOfWorksheet(List<List<String>> table) {
-        var rows = table.stream().skip(1).filter(row -> !String.join("", row).isEmpty()).toList();
-        Function<String, List<Integer>> all = regex -> IntStream.range(0, rows.isEmpty() ? 0 : table.getFirst().size())
-            .filter(i -> rows.stream().allMatch(row -> Sheet.at(row, i).matches(regex))).boxed().toList();
-        var dates = all.apply(DATE);
-        var max = all.apply("\\d+([.,]\\d+)?").stream().filter(i -> dates.stream().filter(date -> date > i + 1).count() > 1)
-            .reduce(0, Math::max);
-        if (max < 3 || !all.apply("\\D+\\d+").contains(0)) {
-            return Map.of();
-        }
-        var status = all.apply(".* -( .*)?").stream().filter(i -> i < max - 1).findFirst().orElse(max - 2);
-        var titles = new HashMap<>(Map.of(0, "Identifier", max - 1, "Grade", max, "Maximum grade", dates.getLast(),
-            "Last modified (grade)", 1, status > 1 ? "Full name" : "Status"));
-        all.apply("\\S+@\\S+").forEach(i -> titles.putIfAbsent(i, "Email address"));
-        IntStream.range(status + 1, max - 1).filter(i -> !dates.contains(i)).findFirst().ifPresent(i -> titles.put(i, "Group"));
-        return titles;
     }
 
     /** Returns a name for "Upload multiple feedback files in a zip". Moodle reads only the number, after the first underscore. */

@@ -23,6 +23,10 @@ public record Roster(List<Row> rows, List<String> remarks, Optional<Export> expo
     public record Row(String name, String id, String canvasId, String participant, List<String> aliases, List<String> teams,
         List<String> cells) {}
 
+    public Optional<Moodle.Worksheet> worksheet() {
+        return export.filter(Moodle.Worksheet.class::isInstance).map(Moodle.Worksheet.class::cast);
+    }
+
     /** Returns the rows that say who somebody is. */
     public List<Row> named() {
         return rows.stream().filter(row -> !row.name.isEmpty()).toList();

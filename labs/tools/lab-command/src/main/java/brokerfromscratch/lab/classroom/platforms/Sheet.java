@@ -32,7 +32,7 @@ public final class Sheet {
         this.headerRow = headerRow;
         titles = new ArrayList<>(header());
         if (headerRow == 0) {
-            Moodle.titlesOfWorksheet(rows).forEach((position, title) -> {
+            WorksheetTitles.of(rows).forEach((position, title) -> {
                 var isKnown = Stream.of(Column.values()).anyMatch(column -> !column.in(List.of(titles.get(position))).isEmpty());
                 if (!isKnown) {
                     titles.set(position, title);

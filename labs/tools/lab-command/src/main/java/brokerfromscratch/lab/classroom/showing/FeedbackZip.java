@@ -55,16 +55,19 @@ record FeedbackZip(Term term, Feedback feedback, Imports imports, Terminal termi
         var readers = new TreeMap<String, List<String>>();
         var isMoodle = platform == Sender.Platform.MOODLE;
         var latest = new HashMap<String, Version>();                // by the sender's id
-        term.book().labs().get(lab).uploads().stream().filter(each -> senderOf(each).platform() == platform)
+        var record = term.book().labs().get(lab);
+        record.uploads().stream().filter(each -> senderOf(each).platform() == platform)
             .filter(each -> !(isMoodle ? senderOf(each).id() : senderOf(each).upload()).isEmpty())
             .forEach(each -> latest.merge(senderOf(each).id(), each, BinaryOperator.maxBy(Comparator.comparing(
                 version -> isMoodle ? BigInteger.ZERO : new BigInteger(senderOf(version).upload())))));
         latest.forEach((id, version) -> readers.put(isMoodle ? Moodle.feedbackName(senderOf(version).name(), id)
             : Canvas.feedbackName(senderOf(version)), term.namesOf(version.credit().senders())));
-        if (isMoodle && hasWorksheet && imports.roster().export().orElseThrow() instanceof Moodle.Worksheet sheet) {
+        var ofIndividuals = imports.roster().worksheet().filter(sheet -> !sheet.isForGroups(record.sendersInMoodle()));
+        if (isMoodle && hasWorksheet && ofIndividuals.isPresent()) {
             imports.peopleIn(lab).forEach((row, person) -> {
-                if (sheet.group(row.cells()).isEmpty() && !latest.containsKey(sheet.number(row.cells()))) {
-                    readers.put(Moodle.feedbackName(person, sheet.number(row.cells())), List.of(person));
+                var number = ofIndividuals.get().number(row.cells());
+                if (!latest.containsKey(number)) {
+                    readers.put(Moodle.feedbackName(person, number), List.of(person));
                 }
             });
         }

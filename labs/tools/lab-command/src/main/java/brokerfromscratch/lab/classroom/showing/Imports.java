@@ -2,6 +2,7 @@ package brokerfromscratch.lab.classroom.showing;
 
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.classroom.common.Points;
+import brokerfromscratch.lab.classroom.deciding.WorksheetMatch;
 import brokerfromscratch.lab.classroom.platforms.Export;
 import brokerfromscratch.lab.classroom.platforms.Moodle;
 import brokerfromscratch.lab.classroom.platforms.Roster;
@@ -39,32 +40,50 @@ record Imports(Term term, Roster roster, boolean withOptional, OutputFiles out, 
         }
     }
 
-    /** Returns a lab's place in the export. A worksheet belongs to one assignment, so it must fit just one of the graded labs. */
+    /** Returns a lab's place in the export. A worksheet has one for at most one of the graded labs. */
     Optional<Export.Assignment> placeOf(String lab, Set<String> graded) {
-        if (roster.export().orElse(null) instanceof Moodle.Worksheet) {
-            var fitting = term.labs().stream().filter(each -> graded.contains(each) && assignmentOf(each).isPresent()).toList();
-            return assignmentOf(lab).filter(_ -> fitting.equals(List.of(lab)));
+        if (worksheet().filter(match -> !match.labAmong(graded).equals(Optional.of(lab))).isPresent()) {
+            return Optional.empty();
         }
-        return assignmentOf(lab);
-    }
-
-    private Optional<Export.Assignment> assignmentOf(String lab) {
         var maximum = term.results().maximum(lab);
         var max = Math.max(1, withOptional ? maximum.total() : maximum.core());
-        var senders = term.book().labs().get(lab).uploads().stream().map(version -> version.grade().origin().sender()).toList();
-        return roster.export().flatMap(export -> export.assignmentOf(lab, max, senders));
+        return roster.export().flatMap(export -> export.assignmentOf(lab, max));
+    }
+
+    private Optional<WorksheetMatch> worksheet() {
+        return roster.worksheet().map(sheet -> new WorksheetMatch(sheet, term.book().labs()));
+    }
+
+    /** Says why the export has no place for a lab, and what to do. */
+    void tellWhyNot(String lab, boolean isGraded) {
+        roster.export().ifPresent(export -> terminal.tell("import", "not written for %s: %s", lab, export.remedy(lab)));
+        if (isGraded) {
+            worksheet().flatMap(match -> objection(match, lab)).ifPresent(why -> terminal.tell("", "%s", why));
+        }
+    }
+
+    private static Optional<String> objection(WorksheetMatch match, String lab) {
+        var toInsist = " If it does belong to this lab, add --new-teams.";
+        return switch (match.verdictOn(lab)) {
+            case FITS -> Optional.empty();
+            case LACKS_SENDERS -> Optional.of("This worksheet lacks most of the submissions, so it may be another lab's.");
+            case OF_OTHER_LAB -> match.earlierLab().map(other -> "This worksheet was used for " + other + "." + toInsist);
+            case LAB_HAS_ANOTHER -> Optional.of("This worksheet isn't the one that was used for this lab before." + toInsist);
+        };
     }
 
     /** Returns the name of each row's person. An anonymous worksheet has only the numbers or groups of the senders. */
     Map<Roster.Row, String> peopleIn(String lab) {
         var known = term.people().find(roster.named());
         var found = new LinkedHashMap<Roster.Row, String>();
-        var sent = term.book().labs().get(lab).uploads();
+        var record = term.book().labs().get(lab);
+        var isForGroups = roster.worksheet().filter(sheet -> sheet.isForGroups(record.sendersInMoodle())).isPresent();
         for (var row : roster.rows()) {
             if (known.containsKey(row)) {
                 found.put(row, term.nameOf(known.get(row).key()));
             } else if (row.name().isEmpty() && roster.export().orElse(null) instanceof Moodle.Worksheet sheet) {
-                sent.stream().filter(version -> sheet.isSender(row.cells(), version.grade().origin().sender())).findFirst()
+                record.uploads().stream()
+                    .filter(version -> sheet.isSender(row.cells(), version.grade().origin().sender(), isForGroups)).findFirst()
                     .map(version -> term.namesOf(version.credit().senders()))
                     .filter(members -> members.stream().map(name -> pointsOf(name, lab)).distinct().count() == 1)
                     .ifPresent(members -> found.put(row, members.getFirst()));

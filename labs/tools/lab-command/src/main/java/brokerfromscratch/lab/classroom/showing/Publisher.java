@@ -50,7 +50,7 @@ public record Publisher(GradeBook stored, OutputFiles files, Options options, Te
                 imports.write(lab, place.get());
             } else if (due.contains(lab)) {
                 imports.withdraw(lab, Set.of());
-                options.roster.export().ifPresent(it -> terminal.tell("import", "not written for %s: %s", lab, it.remedy(lab)));
+                imports.tellWhyNot(lab, graded.contains(lab));
             }
             if (due.contains(lab)) {
                 new FeedbackZip(term, feedback, imports, terminal).write(lab, place.isPresent(), files);

@@ -58,12 +58,12 @@ public record SampleClass(List<Grade> grades, Roster roster) {
             grade.notes(), new Grade.Copies(List.of(), Map.of("Step1.java", "hash"), List.of()), grade.tasks());
     }
 
-    static Request request(List<Grade> grades, Roster roster, Choice homework) {
+    static Request request(List<Grade> grades, Roster roster, Choice homework, boolean newTeams) {
         var counting = new HashMap<String, Counting>();
         grades.stream().filter(Grade::hasResults)
             .forEach(grade -> counting.put(grade.lab(), grade.scores().isEmpty() ? Counting.TASKS : Counting.CHECKS));
         return new Request("week", new TreeSet<>(grades.stream().map(Grade::lab).toList()), counting, Choice.NOT_MADE, homework,
-            false, roster, List.of());
+            newTeams, roster, List.of());
     }
 
     /** @param rows each has a name, and perhaps a comma and aliases */
@@ -73,7 +73,7 @@ public record SampleClass(List<Grade> grades, Roster roster) {
     }
 
     private Term term() {
-        return new Term(Book.EMPTY.after(request(grades, roster, Choice.NOT_MADE), grades));
+        return new Term(Book.EMPTY.after(request(grades, roster, Choice.NOT_MADE, false), grades));
     }
 
     /** Returns everybody's name and points. */

@@ -28,6 +28,7 @@ public final class SampleTerm {
     private final List<Terminal.Said> said = new ArrayList<>();
     private Roster roster = Roster.NONE;
     private Choice homework = Choice.NOT_MADE;
+    private boolean newTeams;
     private boolean withOptional;
 
     public SampleTerm(Path out) {
@@ -42,6 +43,11 @@ public final class SampleTerm {
 
     public SampleTerm homework(boolean counts) {
         homework = Choice.of(counts);
+        return this;
+    }
+
+    SampleTerm newTeams() {
+        newTeams = true;
         return this;
     }
 
@@ -61,7 +67,7 @@ public final class SampleTerm {
         var first = said.size();
         var terminal = Terminal.recording(said);
         var stored = new GradeBook(out, _ -> List.of(2));
-        var request = SampleClass.request(grades, roster, homework);
+        var request = SampleClass.request(grades, roster, homework, newTeams);
         try (var files = new OutputFiles(out, terminal)) {
             new Publisher(stored, files, new Publisher.Options(out, roster, withOptional, List.of()), terminal).publish(
                 stored.content().after(request, grades).with(new Corrections(out, COURSE)), request.labs(), term -> {
@@ -70,6 +76,7 @@ public final class SampleTerm {
                 });
         } finally {
             roster = Roster.NONE;
+            newTeams = false;
             homework = Choice.NOT_MADE;
         }
         return said.stream().skip(first).map(line -> line.text() + "\n").collect(Collectors.joining());
