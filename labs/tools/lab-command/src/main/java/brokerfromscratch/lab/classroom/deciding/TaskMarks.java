@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.classroom.deciding;
 
 import brokerfromscratch.lab.classroom.running.Grade;
+import brokerfromscratch.lab.classroom.running.OurShare;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,8 @@ public final class TaskMarks {
 
     public static Grade of(Grade saved, LabOptions options) {
         if (options.counting() == Counting.TASKS) {
-            return saved.hasResults() ? byTasks(saved, options.ownedTasks()) : saved;
+            // The code around the tasks is meant to be ours, so our share of it says nothing about the author.
+            return saved.hasResults() ? byTasks(saved.with(saved.notes(), OurShare.NONE), options.ownedTasks()) : saved;
         }
         return saved.state() != Grade.State.BY_TASKS ? saved
             : saved.showing(Grade.State.NOT_GRADED, List.of("its checks haven't run; grade it again with --no-tasks"), List.of());

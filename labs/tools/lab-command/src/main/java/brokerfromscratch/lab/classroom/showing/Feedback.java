@@ -2,6 +2,7 @@ package brokerfromscratch.lab.classroom.showing;
 
 import static brokerfromscratch.lab.classroom.showing.TableEscapes.each;
 import static brokerfromscratch.lab.classroom.showing.TableEscapes.html;
+import static brokerfromscratch.lab.classroom.showing.TableEscapes.message;
 
 import brokerfromscratch.lab.LocalPaths;
 import brokerfromscratch.lab.classroom.common.TextFiles;
@@ -122,12 +123,12 @@ public final class Feedback {
         var grade = row.grade();
         var steps = each(GradeTable.steps(List.of(row)), step -> "<tr><th scope=\"row\">%s</th>%s<td>%s</td></tr>\n"
             .formatted(GradeTable.title(step) + (grade.stretch().contains(step) ? "<small>optional</small>" : ""),
-                TableEscapes.cell(grade.scores().get(step).asPoints()), html(grade.scores().get(step).title())));
+                TableEscapes.cell(grade.scores().get(step).asPoints()), message(grade.scores().get(step).title())));
         var remarks = Stream.concat(grade.failures().stream(), grade.allNotes().stream()).map(paths).toList();
         return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(
             (row.entry().isCorrected() ? "Before that: " : "")
                 + (grade.total().isEmpty() ? grade.state().inWords() : grade.inParts()),
-            html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + html(remark) + "</li>\n"))
+            html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + message(remark) + "</li>\n"))
             + TaskTable.ofPerson(grade, paths);
     }
 }

@@ -185,7 +185,8 @@ public record GradeTable(Term term, Feedback feedback) {
             row.status() + (row.countsFor().isEmpty() ? "<small>doesn't count</small>" : ""),
             row.entry().core().map(Points::inWords).orElse(""), row.entry().optional().map(Points::inWords).orElse(""),
             each(steps, step -> grade.score(step).map(Grade.Score::asPoints).map(TableEscapes::cell).orElse("<td></td>")),
-            html(grade.firstFailure()), html(row.notes()));
+            TableEscapes.message(grade.firstFailure()),
+            row.entry().isCorrected() ? html(row.notes()) : TableEscapes.message(row.notes()));
     }
 
     /** Returns the steps in these rows, with the moment last. */

@@ -59,6 +59,11 @@ final class TableEscapes {
         return Encode.forHtmlContent(TextFiles.inOneLine(text, LONGEST));
     }
 
+    /** Like {@link #html}, for a message that was written for a terminal. What it has between backticks is shown as code. */
+    static String message(String text) {
+        return html(text).replaceAll("`([^`]+)`", "<code>$1</code>");
+    }
+
     static String cell(Points points) {
         return (points.percent() == 100 ? "<td class=\"green\">&check; " : "<td>") + points.inWords() + "</td>";
     }

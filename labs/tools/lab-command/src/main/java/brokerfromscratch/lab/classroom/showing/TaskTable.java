@@ -92,7 +92,7 @@ final class TaskTable {
         return "<tr><th scope=\"row\">%s<small>%s</small></th><td><b>%s</b></td>%s<td>%s</td></tr>\n".formatted(
             html(String.join(" & ", row.countsFor())), html(grade.origin().file()),
             grade.taskScore().map(Grade.Score::inWords).orElse(withoutScore)
-                + small(row.entry().isCorrected() ? row.notes() : ""),
+                + (row.entry().isCorrected() ? "<small>" + html(row.notes()) + "</small>" : ""),
             each(tasks, task -> find(row, task).map(found -> cell(found, remarkForInstructor(found))).orElse("<td></td>")),
             each(earlier.entrySet(), each -> each.getKey().inWords() + "<small>" + html(each.getValue()) + "</small>"));
     }
@@ -117,7 +117,7 @@ final class TaskTable {
     }
 
     static String small(String text) {
-        return text.isEmpty() ? "" : "<small>" + html(text) + "</small>";
+        return text.isEmpty() ? "" : "<small>" + TableEscapes.message(text) + "</small>";
     }
 
     private static Optional<TaskResult> find(Row row, TaskResult task) {

@@ -9,6 +9,7 @@ import static brokerfromscratch.lab.tasks.TaskResult.State.SOLVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.classroom.running.Grade;
+import brokerfromscratch.lab.classroom.running.OurShare;
 import brokerfromscratch.lab.classroom.showing.SampleClass;
 import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import brokerfromscratch.lab.tasks.TaskResult;
@@ -112,6 +113,21 @@ class TaskMarksTest {
             .containsPattern("\"B\".*,\r\n");
         assertThat(term.text("grades.html")).contains("<td>2<small>1 the same as ours");
         assertThat(term.text("feedback/feedback-A.html")).doesNotContain("same as ours");
+    }
+
+    @Test
+    @DisplayName("come without the notes on our code, which a lab that counts checks keeps")
+    void ourCode() throws IOException {
+        var project = checked(sent("A", SOLVED, SOLVED), 5)
+            .with(List.of("Try `lab <reset>`."), new OurShare(95, false, List.of(1)));
+        run(project);
+        assertThat(term.text("totals.csv")).contains("95% of");
+
+        run(sent("B", SOLVED, OPEN));
+
+        assertThat(term.text("feedback/feedback-A.html")).contains("2 of 2 tasks solved", "<code>lab &lt;reset&gt;</code>");
+        assertThat(List.of(term.text("feedback/feedback-A.html"), term.text("grades.html"), term.text("totals.csv")))
+            .allSatisfy(text -> assertThat(text).doesNotContain("95% of", "Has our code", "`"));
     }
 
     private String run(Grade... grades) throws IOException {
