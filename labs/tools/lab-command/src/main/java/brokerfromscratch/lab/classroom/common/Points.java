@@ -29,7 +29,12 @@ public record Points(BigDecimal value, int max) {
         return max == 0 ? 0 : value.movePointRight(2).intValue() / max;
     }
 
+    /** Returns false for a correction in a lab that has no graded file, from which its maximum would be known. */
+    public boolean hasMax() {
+        return max > 0 || value.signum() == 0;
+    }
+
     public String inWords() {
-        return value + " of " + max;
+        return hasMax() ? value + " of " + max : value.toString();
     }
 }

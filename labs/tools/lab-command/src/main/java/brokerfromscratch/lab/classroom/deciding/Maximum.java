@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom.deciding;
 
+import brokerfromscratch.lab.classroom.running.Grade;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.Comparator;
 import java.util.List;
@@ -13,11 +14,12 @@ public record Maximum(int core, int optional, List<TaskResult> tasks) {
     /** A lab has no maximum until one of its files could be graded. */
     static final Maximum UNKNOWN = new Maximum(0, 0, List.of());
 
-    /** Takes the highest maximum of the lab's versions. They differ if an instructor adds checks between two runs. */
+    /** Takes the highest maxima of the lab's versions. They differ if an instructor changes the checks between two runs. */
     static Maximum of(LabRecord lab) {
-        return lab.rules().versions().stream().map(Version::grade).filter(grade -> grade.maxCore() > 0)
-            .map(grade -> new Maximum(grade.maxCore(), grade.maxOptional(), grade.counted()))
-            .max(Comparator.comparingInt(Maximum::total)).orElse(UNKNOWN);
+        var grades = lab.rules().versions().stream().map(Version::grade).toList();
+        var optional = grades.stream().mapToInt(Grade::maxOptional).max().orElse(0);
+        return grades.stream().max(Comparator.comparingInt(Grade::maxCore))
+            .map(grade -> new Maximum(grade.maxCore(), optional, grade.counted())).orElse(UNKNOWN);
     }
 
     public boolean isKnown() {

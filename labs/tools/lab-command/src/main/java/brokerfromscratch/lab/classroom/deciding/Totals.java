@@ -4,9 +4,11 @@ import brokerfromscratch.lab.classroom.common.Points;
 import brokerfromscratch.lab.tasks.TaskResult;
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,17 +25,53 @@ public record Totals(SortedMap<String, Maximum> maxima) {
 
     /** @param marks those of one person */
     public Points core(List<Entry> marks) {
-        var solved = marks.stream().filter(mark -> !mark.isCorrected()).flatMap(mark -> mark.grade().counted().stream())
-            .filter(TaskResult::isSolved);
-        return new Points(sum(marks, Entry::core).subtract(BigDecimal.valueOf(repeated(solved))), maxCore());
+        var forChecks = sum(marks.stream().filter(mark -> maximumOf(mark).tasks().isEmpty()), Entry::core);
+        var forTasks = pointsByTask(marks).values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+        return new Points(forChecks.add(forTasks), maxCore());
     }
 
     public Points optional(List<Entry> marks) {
-        return new Points(sum(marks, Entry::optional), maxOptional());
+        return new Points(sum(marks.stream(), Entry::optional), maxOptional());
     }
 
-    private static BigDecimal sum(List<Entry> marks, Function<Entry, Optional<Points>> part) {
-        return marks.stream().flatMap(mark -> part.apply(mark).stream()).reduce(Points.ZERO, Points::plus).value();
+    /** Leaves out a correction in a lab whose maximum isn't known yet, because it would exceed the maximum of the total. */
+    private BigDecimal sum(Stream<Entry> marks, Function<Entry, Optional<Points>> part) {
+        return marks.filter(mark -> maximumOf(mark).isKnown()).flatMap(mark -> part.apply(mark).stream())
+            .reduce(Points.ZERO, Points::plus).value();
+    }
+
+    private Maximum maximumOf(Entry mark) {
+        return maxima.getOrDefault(mark.grade().lab(), Maximum.UNKNOWN);
+    }
+
+    /** Returns what a person has earned for each task, which is at most one point. */
+    private Map<String, BigDecimal> pointsByTask(List<Entry> marks) {
+        var earned = new HashMap<String, BigDecimal>();
+        marks.stream().filter(mark -> !mark.isCorrected()).flatMap(mark -> solvedIn(mark).stream())
+            .forEach(task -> earned.put(task, BigDecimal.ONE));
+        marks.stream().filter(Entry::isCorrected).forEach(mark -> addCorrection(mark, earned));
+        return earned;
+    }
+
+    /**
+     * A correction doesn't say which tasks its points are for. They go first to those that the overruled file has solved, so that
+     * confirming a mark changes no total, and then to those that another lab has counted, so that no task counts twice.
+     */
+    private void addCorrection(Entry mark, Map<String, BigDecimal> earned) {
+        var solved = solvedIn(mark);
+        var likeliestFirst = Comparator.comparing((String task) -> solved.contains(task))
+            .thenComparing(task -> earned.getOrDefault(task, BigDecimal.ZERO)).reversed();
+        var tasks = maximumOf(mark).tasks().stream().map(TaskResult::id).sorted(likeliestFirst).toList();
+        var left = mark.core().orElseThrow().value();
+        for (var task : tasks) {
+            var share = left.min(BigDecimal.ONE);
+            earned.merge(task, share, BigDecimal::max);
+            left = left.subtract(share);
+        }
+    }
+
+    private static List<String> solvedIn(Entry mark) {
+        return mark.grade().counted().stream().filter(TaskResult::isSolved).map(TaskResult::id).toList();
     }
 
     public int maxCore() {
@@ -58,12 +96,7 @@ public record Totals(SortedMap<String, Maximum> maxima) {
     }
 
     private static int maxCoreOf(Collection<Maximum> labs) {
-        return labs.stream().mapToInt(Maximum::core).sum() - repeated(labs.stream().flatMap(lab -> lab.tasks().stream()));
-    }
-
-    /** Returns how many of these tasks have occurred before. */
-    private static int repeated(Stream<TaskResult> tasks) {
-        var ids = tasks.map(TaskResult::id).toList();
-        return ids.size() - Set.copyOf(ids).size();
+        var forChecks = labs.stream().filter(lab -> lab.tasks().isEmpty()).mapToInt(Maximum::core).sum();
+        return forChecks + (int) labs.stream().flatMap(lab -> lab.tasks().stream()).map(TaskResult::id).distinct().count();
     }
 }

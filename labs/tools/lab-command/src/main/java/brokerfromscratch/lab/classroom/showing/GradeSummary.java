@@ -125,8 +125,9 @@ public record GradeSummary(Term term, Set<String> labs, List<Grade> grades, Rost
                 terminal.tell("counted", "%s: later files, too. To take that back, grade it with --no-homework", lab);
             }
         }
-        term.book().corrections().stream().map(Corrections.Row::lab).distinct().filter(lab -> !term.labs().contains(lab))
-            .forEach(lab -> terminal.tell("corrected", "The rows for %s wait until that lab is graded.", lab));
+        term.book().corrections().stream().map(Corrections.Row::lab).distinct()
+            .filter(lab -> !term.results().maximum(lab).isKnown())
+            .forEach(lab -> terminal.tell("corrected", "The rows for %s count in the totals once that lab is graded.", lab));
         if (grades.stream().anyMatch(grade -> !grade.scores().isEmpty() && grade.taskScore().isPresent())) {
             terminal.tell("counted", "These points come from the checks, where one open task can fail nearly all.");
             terminal.tell("", "If your class works task by task, add --tasks to count the solved tasks instead.");

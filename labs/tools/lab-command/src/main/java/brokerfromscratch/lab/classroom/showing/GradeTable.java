@@ -62,7 +62,7 @@ public record GradeTable(Term term, Feedback feedback) {
     private static <T> void putPoints(Map<String, Function<T, Object>> columns, String title,
             Function<T, Optional<Points>> score) {
         columns.put(title, row -> score.apply(row).map(Points::value).orElse(null));
-        columns.put("max " + title, row -> score.apply(row).map(Points::max).orElse(null));
+        columns.put("max " + title, row -> score.apply(row).filter(Points::hasMax).map(Points::max).orElse(null));
     }
 
     private String totalsAsCsv() {

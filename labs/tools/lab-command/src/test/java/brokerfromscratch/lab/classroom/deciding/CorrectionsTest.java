@@ -62,7 +62,7 @@ class CorrectionsTest {
     }
 
     @Test
-    @DisplayName("is left out of a file to import while its lab has no maximum, by which it could be scaled")
+    @DisplayName("is left out of the total and of a file to import while its lab has no maximum")
     void withoutMaximum() throws IOException {
         var unreadable = new Grade(SampleClass.origin("1.zip", "A", "07-groups", ""), "07-groups", Grade.State.NOT_GRADED,
             Map.of(), List.of(), List.of("it is damaged"), List.of(), Grade.Copies.NONE, List.of());
@@ -70,6 +70,7 @@ class CorrectionsTest {
         assertThat(out.resolve("canvas-07-groups.csv")).doesNotExist();
         assertThat(printed).contains("left out (missing, not graded or unknown): A");
         assertThat(term.marks()).contains("A 6 5");
+        assertThat(term.text("feedback/feedback-A.html")).contains("<b>6 of 9</b> core", "this mark to <b>5</b>");
     }
 
     @ParameterizedTest

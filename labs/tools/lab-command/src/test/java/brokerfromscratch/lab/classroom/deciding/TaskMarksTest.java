@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Marks from the tasks")
 class TaskMarksTest {
@@ -101,6 +103,19 @@ class TaskMarksTest {
         assertThat(run(sent("A", SOLVED, OPEN))).contains("32-a keeps its marks").doesNotContain("changed");
         run(sent("A", SOLVED, SOLVED, SOLVED, OPEN));
         assertThat(term.text("totals.csv")).contains("\"A\",\"1\",3,4,1,3,");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"A,31,2, | 3", "A,31,1, | 3", "A,31,0, | 3", "A,32,3, | 3", "A,32,4, | 4",
+        "A,32,2.5, | 2.5", "A,32,0, | 1", "A,31,2,;A,32,4, | 4"})
+    @DisplayName("count each task once in the totals even if one of two overlapping labs is corrected")
+    void correctedOverlap(String rows, String total) throws IOException {
+        var later = sent("A", SOLVED, SOLVED, SOLVED, OPEN);
+        var earlier = sent("A", SOLVED, OPEN);
+        run(later.withTasks("32-own-records", later.tasks()));
+        term.correct(rows.split(";"));
+        run(earlier.withTasks("31-own-topics", earlier.tasks()));
+        assertThat(term.text("totals.csv")).contains("\"A\",\"1\"," + total + ",4,");
     }
 
     @Test
