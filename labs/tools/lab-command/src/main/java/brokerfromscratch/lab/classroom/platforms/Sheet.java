@@ -22,13 +22,18 @@ public final class Sheet {
     private static final String SEPARATORS = ";\t,|:";              // Moodle offers the colon
     private static final int LONGEST_CELL = 1_500;
 
+    private final Parsed parsed;
     private final List<List<String>> rows;
     private final int headerRow;
     private final List<String> titles;                              // the header, in a language that Column knows
     private final Map<Column, List<Integer>> columns = new EnumMap<>(Column.class);
 
-    private Sheet(List<List<String>> rows, int headerRow) {
-        this.rows = rows;
+    /** @param texts each row as it's written in the file */
+    private record Parsed(char separator, List<List<String>> rows, List<String> texts) {}
+
+    private Sheet(Parsed parsed, int headerRow) {
+        this.parsed = parsed;
+        this.rows = parsed.rows;
         this.headerRow = headerRow;
         titles = new ArrayList<>(header());
         if (headerRow == 0) {
@@ -43,28 +48,38 @@ public final class Sheet {
 
     /** Empty if no row is a header with a column for names. */
     public static Optional<Sheet> in(String text) {
-        return SEPARATORS.chars().mapToObj(separator -> withHeader(rows(text, (char) separator))).flatMap(Optional::stream)
+        return SEPARATORS.chars().mapToObj(separator -> withHeader(parse(text, (char) separator))).flatMap(Optional::stream)
             .max(Comparator.comparingLong(Sheet::knownTitles).thenComparingLong(Sheet::rowsThatFit)
                 .thenComparingInt(sheet -> sheet.header().size()));
     }
 
-    private static Optional<Sheet> withHeader(List<List<String>> rows) {
-        return IntStream.range(0, rows.size()).mapToObj(i -> new Sheet(rows, i))
+    private static Optional<Sheet> withHeader(Parsed parsed) {
+        return IntStream.range(0, parsed.rows.size()).mapToObj(i -> new Sheet(parsed, i))
             .filter(sheet -> sheet.has(Column.NAME) || sheet.has(Column.FIRST, Column.LAST) || sheet.isWorksheet())
             .max(Comparator.comparingLong(Sheet::knownTitles));
     }
 
     /** Returns no rows if the text is no CSV with this separator. */
-    private static List<List<String>> rows(String text, char separator) {
+    private static Parsed parse(String text, char separator) {
         var reader = new CsvMapper().readerFor(String[].class).with(CsvParser.Feature.WRAP_AS_ARRAY)
             .with(CsvParser.Feature.TRIM_SPACES).with(CsvSchema.emptySchema().withColumnSeparator(separator));
+        var parsed = new Parsed(separator, new ArrayList<>(), new ArrayList<>());
         try (var rows = reader.<String[]>readValues(text)) {
-            return rows.readAll().stream().map(row -> Stream.of(row)
-                .map(cell -> TextFiles.inOneLine(cell.replaceAll("\\h", " "), LONGEST_CELL))
-                .map(cell -> cell.replaceFirst("^(\\d+)[.,]0+$", "$1")).toList()).toList();              // an id as a number
+            for (int start = 0; rows.hasNextValue(); ) {
+                parsed.rows.add(Stream.of(rows.nextValue()).map(Sheet::tidied).toList());
+                var end = Math.clamp(rows.getCurrentLocation().getCharOffset() + 1, start, text.length());
+                parsed.texts.add(text.substring(start, end));
+                start = end;
+            }
+            return parsed;
         } catch (IOException e) {
-            return List.of();
+            return new Parsed(separator, List.of(), List.of());
         }
+    }
+
+    /** A spreadsheet may save an id as a number with decimals. */
+    private static String tidied(String cell) {
+        return TextFiles.inOneLine(cell.replaceAll("\\h", " "), LONGEST_CELL).replaceFirst("^(\\d+)[.,]0+$", "$1");
     }
 
     private long knownTitles() {
@@ -78,6 +93,15 @@ public final class Sheet {
     /** Returns all rows, including the header and those above it. */
     public List<List<String>> rows() {
         return rows;
+    }
+
+    public char separator() {
+        return parsed.separator;
+    }
+
+    /** Returns a row with its separators and quotation marks. */
+    public String asWritten(int row) {
+        return parsed.texts.get(row);
     }
 
     public int headerRow() {
@@ -101,12 +125,12 @@ public final class Sheet {
         return cells(row, column).findFirst().orElse("");
     }
 
-    Stream<String> cells(List<String> row, Column column) {
+    public Stream<String> cells(List<String> row, Column column) {
         return positions(column).stream().filter(i -> i < row.size()).map(row::get).filter(cell -> !cell.isEmpty());
     }
 
     /** Returns the positions of all columns of these kinds, from left to right. */
-    List<Integer> positions(Column... kinds) {
+    public List<Integer> positions(Column... kinds) {
         return Stream.of(kinds).flatMap(kind -> columns.computeIfAbsent(kind, _ -> kind.in(titles)).stream()).distinct().sorted()
             .toList();
     }

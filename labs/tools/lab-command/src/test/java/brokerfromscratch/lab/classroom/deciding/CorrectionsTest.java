@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A row in corrections.csv")
 class CorrectionsTest {
@@ -74,8 +75,22 @@ class CorrectionsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Corrections, lab 02, winter\n\nname,lab,points,remark\nA,02,1,\nB,02,2,",
+        "Marks by hand;;;\r\nName;Lab;Points;Remark\r\nA;02;1;5 days late\r\nB;02;2,0;",
+        "A,02,1,\nname,lab,points,remark\nB,02,2,", "name,points,lab\nA,1,02\nB,2,02",
+        "name,lab,points,remark\nA,02,1,\"1 day late,\nsee my mail\"\nB,02,2, 5 days late",
+        "name,lab,points,remark\nA,02,1,2027-01-04 by mail\nB,02,2.0,5 days late"})
+    @DisplayName("may stand below a title, and may have a remark with a number if that can't be a part of the points")
+    void asPeopleWrite(String text) throws IOException {
+        Files.writeString(out.resolve(Corrections.FILE), text);
+        term.run();
+        assertThat(term.marks()).containsExactly("A 1", "B 2", "C -");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"D,02,1, | fits nobody", "B,99,1, | no lab", "B,02,, | must be a number",
-        "B,02,80, | only 9 points", "B,02,1,5 | comma", "A,02,2, | an earlier row"})
+        "B,02,80, | only 9 points", "B,02,1,5 | comma", "B,02,1,5 late | could be 1 or 1.5",
+        "\"B\",02,0,25% off | could be 0 or 0.25", "B,02,1,late,again | comma too many", "A,02,2, | an earlier row"})
     @DisplayName("stops the run with its line if it can't be followed")
     void wrong(String row, String reason) throws IOException {
         term.correct("A,02,1,", "", row);
