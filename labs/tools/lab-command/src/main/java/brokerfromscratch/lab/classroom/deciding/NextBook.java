@@ -112,10 +112,10 @@ final class NextBook {
 
     /** With {@code --new-teams}, the instructor says that this is the lab's roster, whichever worksheets came before. */
     void rememberWorksheet(Moodle.Worksheet sheet, Request request) {
+        var match = new WorksheetMatch(sheet, labs);
         var isConfirmed = request.takesNewTeams() && request.labs().size() == 1
-            && sheet.hasMostOf(labs.get(request.labs().getFirst()).sendersInMoodle());
-        var itsLab = isConfirmed ? Optional.of(request.labs().getFirst())
-            : new WorksheetMatch(sheet, labs).labAmong(request.labs());
+            && match.verdictOn(request.labs().getFirst()) != WorksheetMatch.Verdict.LACKS_SENDERS;
+        var itsLab = isConfirmed ? Optional.of(request.labs().getFirst()) : match.labAmong(request.labs());
         itsLab.ifPresent(lab -> labs.put(lab, labs.get(lab).withWorksheet(sheet.numbers())));
     }
 

@@ -33,17 +33,19 @@ public record WorksheetMatch(Moodle.Worksheet sheet, SortedMap<String, LabRecord
     public Verdict verdictOn(String lab) {
         var record = labs.get(lab);
         var senders = record.sendersInMoodle();
-        if (!sheet.hasMostOf(senders)) {
+        var found = sheet.countOf(senders);
+        if (wasUsedFor(record) && (found > 0 || senders.isEmpty())) {
+            return Verdict.FITS;                    // even after many early files, which have another assignment's numbers
+        }
+        if (2 * found < senders.size()) {
             return Verdict.LACKS_SENDERS;
         }
         var hasTheirNumbers = !senders.isEmpty() && !sheet.isForGroups(senders);
-        if (hasTheirNumbers || wasUsedFor(record)) {
-            return Verdict.FITS;
-        }
+        var hasOwnWorksheet = !record.worksheet().isEmpty();
         if (earlierLab().isPresent()) {
-            return Verdict.OF_OTHER_LAB;
+            return hasTheirNumbers && !hasOwnWorksheet ? Verdict.FITS : Verdict.OF_OTHER_LAB;       // one assignment, two labs
         }
-        return record.worksheet().isEmpty() ? Verdict.FITS : Verdict.LAB_HAS_ANOTHER;
+        return hasTheirNumbers || !hasOwnWorksheet ? Verdict.FITS : Verdict.LAB_HAS_ANOTHER;
     }
 
     /** Returns a lab that was graded with this worksheet. */

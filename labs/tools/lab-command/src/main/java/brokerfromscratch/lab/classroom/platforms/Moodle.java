@@ -126,12 +126,11 @@ public final class Moodle {
                 .anyMatch(row -> sender.anonymous() || Names.isSame(RosterFile.writtenName(sheet, row), sender.name()));
         }
 
-        /** Returns true if at least half of these senders have a row, which for a group must also show a submission. */
-        public boolean hasMostOf(List<Sender> senders) {
+        /** Returns how many of these senders have a row, which for a group must also show a submission. */
+        public long countOf(List<Sender> senders) {
             var isForGroups = isForGroups(senders);
             var rows = rows().filter(row -> !isForGroups || !sheet.cell(row, Column.SUBMITTED).equals(NO_DATE)).toList();
-            var found = senders.stream().filter(sender -> rows.stream().anyMatch(row -> isSender(row, sender, isForGroups)));
-            return 2 * found.count() >= senders.size();
+            return senders.stream().filter(sender -> rows.stream().anyMatch(row -> isSender(row, sender, isForGroups))).count();
         }
 
         public boolean isSender(List<String> row, Sender sender, boolean isForGroups) {

@@ -87,6 +87,13 @@ class CorrectionsTest {
         assertThat(term.marks()).containsExactly("A 1", "B 2", "C -");
     }
 
+    @Test
+    @DisplayName("with two meanings is found in a long file, too")
+    void farDown() throws IOException {
+        term.correct("# a comment that fills the parser's buffer\n".repeat(500) + "A,02,1,5 late", "B,02,1,");
+        assertThatThrownBy(term::run).hasMessageContainingAll("line 502", "could be 1 or 1.5");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"D,02,1, | fits nobody", "B,99,1, | no lab", "B,02,, | must be a number",
         "B,02,80, | only 9 points", "B,02,1,5 | comma", "B,02,1,5 late | could be 1 or 1.5",

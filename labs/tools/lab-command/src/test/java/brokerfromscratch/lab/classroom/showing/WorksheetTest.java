@@ -96,6 +96,21 @@ class WorksheetTest {
         assertThat(uploaded(NEXT)).containsExactly("Participant 21 60.00");
     }
 
+    @Test
+    @DisplayName("stays a lab's own after early files from another assignment, whose worksheet is still refused")
+    void earlyFiles() throws IOException {
+        var first = ENGLISH.formatted("Marker") + ROW.formatted(11, "", DATE) + ROW.formatted(12, "", DATE);
+        var second = ENGLISH.formatted("Marker") + ROW.formatted(21, "", DATE);
+        term.roster(first).run(sent("Participant_11", LAB, 3));
+        term.roster(second).run(sent("Participant_21", NEXT, 6));
+
+        assertThat(term.roster(first).run(sent("Participant_11", NEXT, 1), sent("Participant_12", NEXT, 2)))
+            .contains("was used for " + LAB);
+        term.roster(second).run(sent("Participant_21", NEXT, 6));
+
+        assertThat(uploaded(NEXT)).containsExactly("Participant 21 60.00");
+    }
+
     private static String ofGroup(int participant, String submitted) {
         return ENGLISH.formatted("Group") + ROW.formatted(participant, "Red", submitted);
     }
