@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.classroom.common.TextFiles;
+import brokerfromscratch.lab.classroom.deciding.WaitingFile;
 import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,8 @@ class StoredBooksTest {
     private Path out;
 
     @ParameterizedTest
-    @ValueSource(strings = {"schema-1-of-release-24", "schema-2", "schema-3"})
+    @ValueSource(strings = {"schema-1-of-release-24", "schema-2", "schema-3", "schema-3-of-release-26",
+        "schema-3-of-release-27"})
     @DisplayName("opens with the marks that it had, even without its tables, and is converted only once")
     void sameMarks(String name) throws IOException {
         Folders.copy(SAMPLES.resolve(name), out);
@@ -37,6 +39,25 @@ class StoredBooksTest {
         assertThat(new SampleTerm(out).run()).doesNotContain("changed");
         assertThat(marks(out)).isEqualTo(marks(SAMPLES.resolve(name)));
         assertThat(GradeBook.textsIn(out.resolve(GradeBook.FOLDER), ".*")).isEqualTo(converted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"schema-3-of-release-26", "schema-3-of-release-27"})
+    @DisplayName("keeps its stray files and our share of each project")
+    void strays(String name) throws IOException {
+        Folders.copy(SAMPLES.resolve(name), out);
+        var book = new GradeBook(out, _ -> List.of()).content();
+        assertThat(book.strays()).extracting(stray -> stray.grade().origin().file()).containsExactly("empty.zip");
+        assertThat(book.versions().findFirst().orElseThrow().grade().ourShare().percent()).isGreaterThan(90);
+    }
+
+    @Test
+    @DisplayName("keeps the files that it has set aside, and the numbers of a lab's worksheet")
+    void setAside() throws IOException {
+        Folders.copy(SAMPLES.resolve("schema-3-of-release-27"), out);
+        var book = new GradeBook(out, _ -> List.of()).content();
+        assertThat(book.waitingFor("33-own-disk")).extracting(WaitingFile::source).containsExactly("/course/in/eli.zip");
+        assertThat(book.labs().get("31-own-topics").worksheet()).containsExactly("11", "12");
     }
 
     @Test
@@ -70,7 +91,7 @@ class StoredBooksTest {
 
     private static List<List<String>> marks(Path folder) throws IOException {
         return SampleTerm.rowsOf(folder.resolve("totals.csv")).stream().map(row ->
-            Stream.of("name", "31-own-topics", "32-own-records", "total", "max points", "missing").map(row::get).toList())
-            .toList();
+            Stream.of("name", "31-own-topics", "32-own-records", "total", "max points", "missing")
+                .map(title -> row.getOrDefault(title, "")).toList()).toList();
     }
 }
