@@ -149,6 +149,9 @@ final class GradeRun implements OpenBook.Work {
         new GradeSummary(term, request.labs(), grades, roster, terminal).tell(options.out(), repository);
         MarksReport.tellOtherFiles(intake.others(), options.only().orElse(null), term.book(), options::commandWith, terminal);
         var report = new MarksReport(term, terminal);
+        for (int i = 0; i < grades.size(); i++) {
+            report.tellIfUnrecorded(intake.wanted().get(i), grades.get(i));
+        }
         report.tellOtherLabs(grades, options::commandWith);
         request.labs().forEach(lab -> report.tellWaiting(lab, options.source(), options::commandFor));
     }

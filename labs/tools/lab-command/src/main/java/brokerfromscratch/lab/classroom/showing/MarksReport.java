@@ -11,6 +11,7 @@ import brokerfromscratch.lab.classroom.deciding.LabRecord;
 import brokerfromscratch.lab.classroom.deciding.WaitingFile;
 import brokerfromscratch.lab.classroom.running.Grade;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.tasks.TaskResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,6 +105,18 @@ public record MarksReport(Term term, Terminal terminal) {
                 terminal.tell("", "To count that: %s", command.apply(source, "--lab " + LabRecord.numberOf(lab)));
             }
         });
+    }
+
+    /** Names a project that earns points for our answers, and has no record of whether {@code lab} filled them in. */
+    public void tellIfUnrecorded(Submission sent, Grade grade) {
+        var lab = grade.lab();
+        var earnsForOurs = grade.tasks().stream().filter(TaskResult::hasOurCode).map(TaskResult::id)
+            .anyMatch(id -> term.tasksCountedIn(lab).stream().anyMatch(counted -> counted.id().equals(id)));
+        if (earnsForOurs && sent.work().record().given().isEmpty()) {
+            terminal.tell("no record", "%s, %s: nothing records which tasks we filled in, so every answer that passes counts.",
+                sent.who(), lab);
+            terminal.tell("", "If they skipped tasks with ./lab start, give their points in %s.", Corrections.FILE);
+        }
     }
 
     /** Names the labs that own the same tasks, and those in which a file of this run would earn more as homework. */

@@ -72,13 +72,16 @@ class SentRecordTest {
     }
 
     @Test
-    @DisplayName("decides which tasks earn points with --tasks")
+    @DisplayName("decides which tasks earn points with --tasks, and without it the tests decide")
     void graded() throws Exception {
         cloneAt("in/writer", 31, 3, RECORD);
         cloneAt("in/taker", 31, 3, RECORD.replace("stub", "answer"));
-        new Instructor(folder).grade("in", "--tasks");
+        for (var file : COURSE.ownBrokerLab(31).oursAfter(3).files().entrySet()) {
+            TextFiles.write(folder.resolve("in/loose/" + StarterFiles.simple(file.getKey())), file.getValue());
+        }
+        assertThat(new Instructor(folder).grade("in", "--tasks")).containsOnlyOnce("no record").contains("no record  loose,");
         assertThat(folder.resolve("grades/totals.csv")).content(UTF_8)
-            .contains("\"writer\",\"\",1,2,", "\"taker\",\"\",0,2,");
+            .contains("\"writer\",\"\",1,2,", "\"taker\",\"\",0,2,", "\"loose\",\"\",2,2,");
     }
 
     private Path cloneAt(String name, int lab, int step, String record) throws IOException {
