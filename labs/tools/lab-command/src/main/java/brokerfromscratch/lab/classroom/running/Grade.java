@@ -30,22 +30,16 @@ import java.util.stream.Stream;
  * @param counted  the tasks that earn its points, if its lab counts tasks; otherwise empty. They are never saved
  */
 public record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch,
-        List<String> failures,
-        List<String> notes, Copies copies, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> counted) {
+        List<String> failures, List<String> notes, Copies copies,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> counted, OurShare ourShare) {
     /** The key of the moment in {@link #scores}. */
     public static final int MOMENT = 0;
-
-    /** Follows the number in the note on our share of a project. Saved grade books contain these words, so don't change them. */
-    static final String PERCENT_OURS = "% of the project's longer lines are ours.";
-
-    /** Precedes that number if the project has tasks that we haven't filled in. */
-    public static final String AROUND_TASKS = "The course provides the code around the tasks, so ";
 
     public static final Comparator<Grade> BY_MERIT = Comparator.comparingInt(Grade::rank).thenComparingInt(Grade::rankInTie);
 
     public enum State {
-        CORE_GREEN, INCOMPLETE, BY_TASKS, NOT_GRADED, RUN_AGAIN, MISSING;
+        CORE_GREEN, INCOMPLETE, BY_TASKS, NOT_GRADED, RUN_AGAIN, MISSING, WAITING;
 
         public String inWords() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -83,11 +77,10 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
      * @param given   a hash of the record of what we had filled in; null before schema 3
      */
     public record Origin(String folder, String file, Sender sender, String name, String signed, String time, String madeFor,
-            String hash,
-            String given) {
+            String hash, String given) {
         public static final Origin NONE = new Origin("", "", Sender.NONE, "", "", "", "", "", "");
 
-        static Origin of(Submission sent, String folder) {
+        public static Origin of(Submission sent, String folder) {
             return new Origin(folder, sent.file(), sent.sender(), sent.who(), sent.sheet().name(), sent.sheet().time(),
                 sent.madeFor().orElse(""), TextFiles.hash(sent.written().toString()),
                 TextFiles.hash(sent.given() + " " + new TreeMap<>(sent.work().record().given())));
@@ -122,28 +115,32 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
     public Grade {
         tasks = tasks == null ? List.of() : tasks;
         counted = counted == null ? List.of() : counted;
+        ourShare = ourShare == null ? OurShare.NONE : ourShare;
     }
 
-    Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
-            List<String> notes, Copies copies) {
-        this(origin, lab, state, scores, stretch, failures, notes, copies, List.of(), List.of());
+    public Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
+            List<String> notes, Copies copies, List<TaskResult> tasks) {
+        this(origin, lab, state, scores, stretch, failures, notes, copies, tasks, List.of(), OurShare.NONE);
     }
 
     public static Grade missing(String lab) {
         return without(Origin.NONE, lab, State.MISSING, "nothing was handed in");
     }
 
-    static Grade without(Origin origin, String lab, State state, String why) {
-        return new Grade(origin, lab, state, Map.of(), List.of(), List.of(why), List.of(), Copies.NONE);
+    public static Grade waiting(Origin origin, String lab) {
+        return without(origin, lab, State.WAITING, "it arrived with the files of another lab, and isn't graded in this one yet");
     }
 
-    Grade withNotes(List<String> first) {
-        var all = Stream.concat(first.stream(), notes.stream()).toList();
-        return new Grade(origin, lab, state, scores, stretch, failures, all, copies, tasks, counted);
+    static Grade without(Origin origin, String lab, State state, String why) {
+        return new Grade(origin, lab, state, Map.of(), List.of(), List.of(why), List.of(), Copies.NONE, List.of());
+    }
+
+    public Grade with(List<String> newNotes, OurShare newShare) {
+        return new Grade(origin, lab, state, scores, stretch, failures, newNotes, copies, tasks, counted, newShare);
     }
 
     public Grade withTasks(String newLab, List<TaskResult> newTasks) {
-        return new Grade(origin, newLab, state, scores, stretch, failures, notes, copies, newTasks, counted);
+        return new Grade(origin, newLab, state, scores, stretch, failures, notes, copies, newTasks, counted, ourShare);
     }
 
     /** Returns true if both have the same sources, signers and record, whatever their files are called. */
@@ -164,19 +161,24 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
         return switch (state) {
             case RUN_AGAIN, NOT_GRADED -> old;
             case BY_TASKS -> new Grade(origin, lab, old.state, old.scores, old.stretch, old.failures, notes, copies, tasks,
-                counted);
-            case CORE_GREEN, INCOMPLETE, MISSING -> this;
+                counted, ourShare);
+            case CORE_GREEN, INCOMPLETE, MISSING, WAITING -> this;
         };
     }
 
     /** Returns this grade without the results of its checks. */
     public Grade showing(State newState, List<String> why, List<TaskResult> newCounted) {
-        return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted);
+        return new Grade(origin, lab, newState, Map.of(), List.of(), why, notes, copies, tasks, newCounted, ourShare);
+    }
+
+    /** Returns false for a stray file, whose lab isn't known. */
+    public boolean hasLab() {
+        return !lab.isEmpty();
     }
 
     /** Returns {@code 02}, or an empty text if the lab isn't known. */
     public String labNumber() {
-        return lab.isEmpty() ? "" : lab.substring(0, 2);
+        return hasLab() ? lab.substring(0, 2) : "";
     }
 
     /** Returns the number of the lab that the file was made for. A clone names none, so it's the lab that it was graded for. */
@@ -186,12 +188,12 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
 
     @JsonIgnore
     public boolean isForItsLab() {
-        return lab.isEmpty() || week().equals(labNumber());
+        return !hasLab() || week().equals(labNumber());
     }
 
     @JsonIgnore
     public boolean isLater() {
-        return !lab.isEmpty() && week().compareTo(labNumber()) > 0;
+        return hasLab() && week().compareTo(labNumber()) > 0;
     }
 
     /** Returns true if there was nothing to check. */
@@ -225,9 +227,9 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
             : Optional.of(new Score("", (int) TaskResult.count(shown, TaskResult.State.SOLVED), shown.size()));
     }
 
-    /** Returns the note that says how much of a small broker is our code, or an empty text. */
-    public String ourShare() {
-        return notes.stream().filter(note -> note.endsWith(PERCENT_OURS)).findFirst().orElse("");
+    /** Returns the notes that its author may read, including those on our share. */
+    public List<String> allNotes() {
+        return Stream.concat(notes.stream(), ourShare.notes().stream()).toList();
     }
 
     public String firstFailure() {

@@ -50,13 +50,13 @@ public record Publisher(GradeBook stored, OutputFiles files, Options options, Te
                 imports.write(lab, place.get());
             } else if (due.contains(lab)) {
                 imports.withdraw(lab, Set.of());
-                options.roster.export().ifPresent(it -> terminal.tell("import", "not written for %s: %s", lab, it.remedy(lab)));
+                imports.tellWhyNot(lab, graded.contains(lab));
             }
             if (due.contains(lab)) {
                 new FeedbackZip(term, feedback, imports, terminal).write(lab, place.isPresent(), files);
             }
         }
-        for (var gone : due.stream().filter(lab -> !lab.isEmpty() && !term.labs().contains(lab)).toList()) {
+        for (var gone : due.stream().filter(lab -> !term.labs().contains(lab)).toList()) {
             imports.withdraw(gone, Set.of());
             files.delete(FeedbackZip.nameFor(Sender.Platform.MOODLE, gone));
             files.delete(FeedbackZip.nameFor(Sender.Platform.CANVAS, gone));

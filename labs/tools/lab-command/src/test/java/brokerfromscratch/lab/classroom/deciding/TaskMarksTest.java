@@ -9,6 +9,7 @@ import static brokerfromscratch.lab.tasks.TaskResult.State.SOLVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.classroom.running.Grade;
+import brokerfromscratch.lab.classroom.running.OurShare;
 import brokerfromscratch.lab.classroom.showing.SampleClass;
 import brokerfromscratch.lab.classroom.showing.SampleTerm;
 import brokerfromscratch.lab.tasks.TaskResult;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Marks from the tasks")
 class TaskMarksTest {
@@ -102,6 +105,19 @@ class TaskMarksTest {
         assertThat(term.text("totals.csv")).contains("\"A\",\"1\",3,4,1,3,");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"A,31,2, | 3", "A,31,1, | 3", "A,31,0, | 3", "A,32,3, | 3", "A,32,4, | 4",
+        "A,32,2.5, | 2.5", "A,32,0, | 1", "A,31,2,;A,32,4, | 4"})
+    @DisplayName("count each task once in the totals even if one of two overlapping labs is corrected")
+    void correctedOverlap(String rows, String total) throws IOException {
+        var later = sent("A", SOLVED, SOLVED, SOLVED, OPEN);
+        var earlier = sent("A", SOLVED, OPEN);
+        run(later.withTasks("32-own-records", later.tasks()));
+        term.correct(rows.split(";"));
+        run(earlier.withTasks("31-own-topics", earlier.tasks()));
+        assertThat(term.text("totals.csv")).contains("\"A\",\"1\"," + total + ",4,");
+    }
+
     @Test
     @DisplayName("show the instructor how many answers are the same as ours, if that is known, and deduct nothing")
     void sameAsOurs() throws IOException {
@@ -112,6 +128,21 @@ class TaskMarksTest {
             .containsPattern("\"B\".*,\r\n");
         assertThat(term.text("grades.html")).contains("<td>2<small>1 the same as ours");
         assertThat(term.text("feedback/feedback-A.html")).doesNotContain("same as ours");
+    }
+
+    @Test
+    @DisplayName("come without the notes on our code, which a lab that counts checks keeps")
+    void ourCode() throws IOException {
+        var project = checked(sent("A", SOLVED, SOLVED), 5)
+            .with(List.of("Try `lab <reset>`."), new OurShare(95, false, List.of(1)));
+        run(project);
+        assertThat(term.text("totals.csv")).contains("95% of");
+
+        run(sent("B", SOLVED, OPEN));
+
+        assertThat(term.text("feedback/feedback-A.html")).contains("2 of 2 tasks solved", "<code>lab &lt;reset&gt;</code>");
+        assertThat(List.of(term.text("feedback/feedback-A.html"), term.text("grades.html"), term.text("totals.csv")))
+            .allSatisfy(text -> assertThat(text).doesNotContain("95% of", "Has our code", "`"));
     }
 
     private String run(Grade... grades) throws IOException {
@@ -131,11 +162,11 @@ class TaskMarksTest {
     private static Grade sent(String name, List<TaskResult> tasks) {
         var lab = tasks.getLast().lab() + "-a";
         return new Grade(SampleClass.origin(name + ".zip", name, lab, tasks.toString()), lab, Grade.State.BY_TASKS, Map.of(),
-            List.of(), List.of(), List.of(), new Grade.Copies(List.of(), Map.of(), List.of()), tasks, List.of());
+            List.of(), List.of(), List.of(), new Grade.Copies(List.of(), Map.of(), List.of()), tasks);
     }
 
     private static Grade checked(Grade grade, int points) {
         return new Grade(grade.origin(), grade.lab(), Grade.State.INCOMPLETE, Map.of(1, new Grade.Score("One", points, 5)),
-            List.of(), List.of(), List.of(), grade.copies(), grade.tasks(), List.of());
+            List.of(), List.of(), List.of(), grade.copies(), grade.tasks());
     }
 }

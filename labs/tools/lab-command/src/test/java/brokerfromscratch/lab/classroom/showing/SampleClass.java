@@ -3,6 +3,9 @@ package brokerfromscratch.lab.classroom.showing;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.classroom.deciding.Book;
+import brokerfromscratch.lab.classroom.deciding.Choice;
+import brokerfromscratch.lab.classroom.deciding.Counting;
+import brokerfromscratch.lab.classroom.deciding.Request;
 import brokerfromscratch.lab.classroom.platforms.Roster;
 import brokerfromscratch.lab.classroom.platforms.RosterFile;
 import brokerfromscratch.lab.classroom.platforms.Sender;
@@ -15,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -41,7 +43,7 @@ public record SampleClass(List<Grade> grades, Roster roster) {
     public static Grade sent(String file, String signed, String lab, int points) {
         return new Grade(origin(file, signed, lab, "hash " + points), lab, Grade.State.INCOMPLETE,
             Map.of(1, new Grade.Score("One", points, 9)), List.of(), List.of("what failed"), List.of(),
-            new Grade.Copies(List.of(), Map.of(), List.of()), List.of(), List.of());
+            new Grade.Copies(List.of(), Map.of(), List.of()), List.of());
     }
 
     public static Grade.Origin origin(String file, String signed, String lab, String hash) {
@@ -53,14 +55,15 @@ public record SampleClass(List<Grade> grades, Roster roster) {
     /** Returns the same grade with a source that all such grades have in common. */
     public static Grade withSameCode(Grade grade) {
         return new Grade(grade.origin(), grade.lab(), grade.state(), grade.scores(), grade.stretch(), grade.failures(),
-            grade.notes(), new Grade.Copies(List.of(), Map.of("Step1.java", "hash"), List.of()), grade.tasks(), List.of());
+            grade.notes(), new Grade.Copies(List.of(), Map.of("Step1.java", "hash"), List.of()), grade.tasks());
     }
 
-    static Book.Request request(List<Grade> grades, Roster roster, Boolean homework) {
-        var countsTasks = new HashMap<String, Boolean>();
-        grades.stream().filter(Grade::hasResults).forEach(grade -> countsTasks.put(grade.lab(), grade.scores().isEmpty()));
-        return new Book.Request("week", new TreeSet<>(grades.stream().map(Grade::lab).toList()), countsTasks, false, homework,
-            false, roster);
+    static Request request(List<Grade> grades, Roster roster, Choice homework, boolean newTeams) {
+        var counting = new HashMap<String, Counting>();
+        grades.stream().filter(Grade::hasResults)
+            .forEach(grade -> counting.put(grade.lab(), grade.scores().isEmpty() ? Counting.TASKS : Counting.CHECKS));
+        return new Request("week", new TreeSet<>(grades.stream().map(Grade::lab).toList()), counting, Choice.NOT_MADE, homework,
+            newTeams, roster, List.of());
     }
 
     /** @param rows each has a name, and perhaps a comma and aliases */
@@ -70,7 +73,7 @@ public record SampleClass(List<Grade> grades, Roster roster) {
     }
 
     private Term term() {
-        return new Term(new Book(List.of(), new TreeMap<>(), List.of()).after(request(grades, roster, null), grades));
+        return new Term(Book.EMPTY.after(request(grades, roster, Choice.NOT_MADE, false), grades));
     }
 
     /** Returns everybody's name and points. */

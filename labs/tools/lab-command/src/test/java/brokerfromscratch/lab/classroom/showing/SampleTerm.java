@@ -3,6 +3,7 @@ package brokerfromscratch.lab.classroom.showing;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.classroom.book.GradeBook;
+import brokerfromscratch.lab.classroom.deciding.Choice;
 import brokerfromscratch.lab.classroom.deciding.Corrections;
 import brokerfromscratch.lab.classroom.platforms.Roster;
 import brokerfromscratch.lab.classroom.platforms.RosterFile;
@@ -26,7 +27,8 @@ public final class SampleTerm {
     private final Path out;
     private final List<Terminal.Said> said = new ArrayList<>();
     private Roster roster = Roster.NONE;
-    private Boolean homework;
+    private Choice homework = Choice.NOT_MADE;
+    private boolean newTeams;
     private boolean withOptional;
 
     public SampleTerm(Path out) {
@@ -40,7 +42,12 @@ public final class SampleTerm {
     }
 
     public SampleTerm homework(boolean counts) {
-        homework = counts;
+        homework = Choice.of(counts);
+        return this;
+    }
+
+    SampleTerm newTeams() {
+        newTeams = true;
         return this;
     }
 
@@ -60,7 +67,7 @@ public final class SampleTerm {
         var first = said.size();
         var terminal = Terminal.recording(said);
         var stored = new GradeBook(out, _ -> List.of(2));
-        var request = SampleClass.request(grades, roster, homework);
+        var request = SampleClass.request(grades, roster, homework, newTeams);
         try (var files = new OutputFiles(out, terminal)) {
             new Publisher(stored, files, new Publisher.Options(out, roster, withOptional, List.of()), terminal).publish(
                 stored.content().after(request, grades).with(new Corrections(out, COURSE)), request.labs(), term -> {
@@ -69,7 +76,8 @@ public final class SampleTerm {
                 });
         } finally {
             roster = Roster.NONE;
-            homework = null;
+            newTeams = false;
+            homework = Choice.NOT_MADE;
         }
         return said.stream().skip(first).map(line -> line.text() + "\n").collect(Collectors.joining());
     }
