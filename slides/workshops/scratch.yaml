@@ -16,11 +16,11 @@ parts:
   - break: 10
   - title: Store a retry once
     slides: [33 retry..wrong-require-next]
+  - break: 5
   - title: Let a Fetch wait
     slides: [33 wait..moment]
   - title: Hand in
     slides: [guided hand-in-1]
-  - break: 5
   - title: Kill the leader
     slides: [guided finale..kafka]
 cuts:

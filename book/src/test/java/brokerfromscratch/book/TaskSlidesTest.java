@@ -133,7 +133,7 @@ class TaskSlidesTest {
             slides.includedIn(deck.text(), work, problems);
             var last = slides.boxes().get(slides.boxes().size() - 1);
             var catchUp = Files.readString(work.resolve(deck.name() + "-task-" + last.name() + ".adoc"))
-                .replaceFirst("(?s).*?(`./lab start \\w+`).*", "$1");
+                .replaceFirst("(?s).*?(`./lab start [\\w.]+`).*", "$1");
             var isInLastStep = last.step() == LabSteps.of(ROOT, deck.name()).size();
             var start = "`./lab start " + deck.number();
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -66,10 +67,13 @@ class ToursTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("steps")
-    @DisplayName("shows the code that calls each of its tasks")
+    @DisplayName("shows the code that calls each of its tasks, unless the reader writes that code in the same step")
     void showsCallers(Step step) {
-        assertThat(PIECES.of(step.lab(), step.number())).filteredOn(Piece::isTask).allSatisfy(piece ->
-            assertThat(String.join("", step.listings())).containsPattern("\\b" + piece.task().method() + "[()]"));
+        var tasks = PIECES.of(step.lab(), step.number()).stream().filter(Piece::isTask).map(Piece::task).toList();
+        var answers = tasks.stream().flatMap(task -> task.body().stream());
+        var callers = Stream.concat(step.listings().stream(), answers).collect(Collectors.joining("\n"));
+
+        assertThat(tasks).allSatisfy(task -> assertThat(callers).containsPattern("\\b" + task.method() + "[()]"));
     }
 
     @ParameterizedTest(name = "{0}")
