@@ -27,18 +27,19 @@ public final class FilledInSteps {
         for (var source : layer.sources()) {
             var filled = source.regions().stream().map(LessonRegion::step).filter(steps::contains).distinct().sorted().toList();
             if (!filled.isEmpty()) {
-                texts.merge(source.file(), comment(source.isJava() ? "//" : "#", lab, filled), String::concat);
+                texts.merge(source.file(), comment(source.isJava() ? "//" : "#", lab, source.file(), filled), String::concat);
             }
         }
         return texts;
     }
 
-    private static String comment(String sign, String lab, List<Integer> steps) {
+    private static String comment(String sign, String lab, String file, List<Integer> steps) {
         var text = new StringBuilder("\n");
         for (var step : steps) {
             text.append("%s Lab %s, step %s was filled in by ./lab start --step.\n".formatted(sign, lab, step));
         }
-        return text + sign + " Keep this comment. To write such a step yourself, restore this file with ./lab reset.\n";
+        return text + "%s Keep this comment. To write such a step yourself, restore this file: ./lab reset %s %s\n"
+            .formatted(sign, lab, StarterFiles.simple(file));
     }
 
     /**

@@ -47,6 +47,12 @@ class FilledInStepsTest {
     }
 
     @Test
+    @DisplayName("names the command that restores only its own file")
+    void namesItsFile() throws IOException {
+        assertThat(Files.readString(filled)).endsWith("./lab reset 02 Step1.java\n");
+    }
+
+    @Test
     @DisplayName("is gone once the file is the learner's own, even if it was reset on another computer")
     void reopenedElsewhere() throws IOException {
         Files.writeString(filled, SmallClass.source(1, "return 2 - 1;"));
