@@ -13,6 +13,11 @@ import minibroker.BrokerConfig;
 public final class SettingNames {
     /** A plug-in's setting is unlikely to be this close to one of Kafka's. */
     private static final int MOST_EDITS_OF_TYPO = 2;
+    /** A setting for one listener, or for one of its SASL mechanisms, has this before its name. */
+    private static final String LISTENER = "^listener\\.name\\.[^.]+\\.((plain|scram-sha-\\d+|oauthbearer|gssapi)\\.)?";
+    /** Kafka passes these on to its own providers, reporters and remote storage, so its list of settings lacks them. */
+    private static final String PASSED_ON = "(config\\.providers|metrics\\.context|rsm\\.config|rlmm\\.config)\\..+"
+        + "|metrics\\.jmx\\.(in|ex)clude|remote\\.log\\.metadata\\.(topic|common\\.client|consumer|producer)\\..+";
 
     private SettingNames() {}
 
@@ -23,8 +28,8 @@ public final class SettingNames {
      */
     public static void requireKnown(Collection<String> names, boolean mayHavePlugIns) {
         var known = BrokerConfig.knownNames();
-        var mistakes = names.stream().map(name -> name.replaceFirst("^listener\\.name\\.[^.]+\\.", ""))
-            .filter(name -> !known.contains(name) && !name.startsWith("config.providers."))
+        var mistakes = names.stream().map(name -> name.replaceFirst(LISTENER, ""))
+            .filter(name -> !known.contains(name) && !name.matches(PASSED_ON))
             .filter(name -> !mayHavePlugIns || distance(name, nearest(name, known)) <= MOST_EDITS_OF_TYPO).sorted()
             .map(name -> "neither mini-broker nor Apache Kafka has the setting %s; the nearest name is %s"
                 .formatted(name, nearest(name, known))).toList();

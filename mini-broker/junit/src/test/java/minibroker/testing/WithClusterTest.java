@@ -131,6 +131,16 @@ class WithClusterTest {
     }
 
     @Test
+    @DisplayName("accepts the settings that Kafka reads under a prefix")
+    void settingsWithPrefix() {
+        var settings = Map.of("listener.name.a.scram-sha-512.connections.max.reauth.ms", "9000", "metrics.jmx.exclude", "a.*",
+            "metrics.context.team", "shop", "remote.log.metadata.topic.replication.factor", "1");
+        try (var cluster = Clusters.start(1, settings)) {
+            assertThat(cluster.brokerIds()).containsExactly(1);
+        }
+    }
+
+    @Test
     @DisplayName("lets a plug-in's setting through to an image, but not a typo")
     void settingsOfImage() {
         assertThatThrownBy(() -> Clusters.start(1, 0, Map.of("rsm.config.chunk.size", "3"), "apache/kafka"))
