@@ -22,6 +22,7 @@ enum AddressKind {
         + "|grpc|image|registry|application server|streams host) (?!.*kafka).*";
     private static final String OF_OTHER_REGISTRY = ".*\\b(container|docker|image|oci|helm|maven|npm|eureka|ui|proxy|o?auth"
         + "|token|issuer) (?!.*(schema|apicurio)).*";
+    private static final String KAFKAS_PORTS = "\\d?909\\d";
     /** Those of MQTT, AMQP and ActiveMQ. */
     private static final String PORT_OF_OTHER_BROKER = "[18]883|567[12]|6161\\d";
 
@@ -57,7 +58,7 @@ enum AddressKind {
             return isKafkasHost(name, address);
         }
         if (address.scheme().isEmpty() || address.scheme().equals("SSL")) {                 // ActiveMQ and MQTT write ssl://
-            return namesBrokers(name) || hasKafkasPort(address);
+            return namesBrokers(name) || hasKafkasPort(address) || name.contains("kafka") && address.port().matches(KAFKAS_PORTS);
         }
         return name.contains("kafka") && namesBrokers(name) && hasKafkasPort(address);
     }
@@ -77,11 +78,14 @@ enum AddressKind {
 
     /** Other servers use the ports after 9092, too. */
     private static boolean hasKafkasPort(Address address) {
-        return address.port().matches(address.host().contains("kafka") ? "\\d?909\\d" : "\\d?9092");
+        return address.port().matches(address.host().contains("kafka") ? KAFKAS_PORTS : "\\d?9092");
     }
 
     /** A value without a port could be any word, so it needs a domain, or a name that calls it a host. */
     private static boolean isKafkasHost(String name, Address address) {
+        if (name.matches(".*\\b(topic|group)s? (?!.*kafka).*") && !address.host().contains("kafka")) {
+            return false;                                                       // as in kafka.topics.address=crm.address
+        }
         if (name.matches(".*kafka (\\w+ )?host ?(s |names? )?")) {
             return true;
         }
@@ -103,7 +107,8 @@ enum AddressKind {
             var isAddress = !address.isOnlyHost() || hasDomain(address) || name.matches(".*host ?(name )?");
             return isAddress && name.matches(".*" + REGISTRY + ADDRESS + "?");
         }
-        return address.isHttp() && (name.matches(".*" + REGISTRY + ".*") || hasUrlOfSchemaRegistry(name, address));
+        var namesRegistry = name.matches(".*" + REGISTRY + ".*") || name.matches(".*kafka .*(registry|schemas?) " + ADDRESS);
+        return address.isHttp() && (namesRegistry || hasUrlOfSchemaRegistry(name, address));
     }
 
     /** Confluent's registry has the port 8081, and in its cloud a host that begins with psrc. The paths are Apicurio's. */

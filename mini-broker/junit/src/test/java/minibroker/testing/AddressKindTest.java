@@ -16,7 +16,8 @@ class AddressKindTest {
         "camel.component.kafka.brokers=live:9", "metadata.broker.list=live:9", "shop.brokers.east=SSL://live:9",
         "kafka.clusters.east.servers=live:9", "shop.upstream=live:9092", "shop.upstream=kafka-1.example:9094",
         "shop.upstream=SASL_SSL://live:9", "mqtt.bridge.kafka.servers=live:9", "shop.metrics.brokers=live:9",
-        "KAFKA_BOOTSTRAP_BROKERS_TLS=live:9", "shop.kafka.url=tcp://live:9092"})
+        "KAFKA_BOOTSTRAP_BROKERS_TLS=live:9", "shop.kafka.url=tcp://live:9092", "shop.kafka.cluster=live:9093",
+        "shop.kafka.servers.east=live:9094"})
     @DisplayName("leads to Kafka if its name or its value says so")
     void kafka(String line) {
         assertThat(kindsIn(line)).containsOnly(AddressKind.KAFKA);
@@ -28,7 +29,8 @@ class AddressKindTest {
         "spring.cloud.schema-registry-client.endpoint=http://live", "camel.component.kafka.schema-registry-u-r-l=http://live",
         "mp.messaging.incoming.auth.apicurio.registry.url=http://live", "kafka.registry.url=http://live",
         "shop.registry.url=http://live:8081", "shop.upstream=https://psrc-1.example", "SR=http://schema-registry.example",
-        "shop.registry=http://live/apis/registry/v3", "shop.container.schema-registry.url=http://live"})
+        "shop.registry=http://live/apis/registry/v3", "shop.container.schema-registry.url=http://live",
+        "shop.kafka.consumer.registry-url=https://live", "shop.kafka.schema.url=https://live"})
     @DisplayName("leads to a schema registry if its name or its value says so")
     void registry(String line) {
         assertThat(kindsIn(line)).containsOnly(AddressKind.SCHEMA_REGISTRY);
@@ -50,7 +52,9 @@ class AddressKindTest {
         "spring.kafka.properties.schema.registry.basic.auth.user.info=shop:1234", "a.schema.registry.url=mock://a",
         "a.schema.registry.url=unused", "a.schema.registry.ssl.truststore.location=file:/etc/trust.jks",
         "spring.datasource.url=jdbc:h2:tcp://localhost:9092/shop", "alertmanager.address=alerts:9093",
-        "minibroker.keep=spring.kafka.properties", "kafka.broker.topic=orders.kafka.events"})
+        "minibroker.keep=spring.kafka.properties", "kafka.broker.topic=orders.kafka.events", "kafka.topic.host=host-events",
+        "shop.kafka.topics.customer-address=crm.customer.address", "shop.kafka.groups.address=crm.address",
+        "kafka.metrics.target=live:9090"})
     @DisplayName("leads to neither if it belongs to another product, or is no address")
     void neither(String line) {
         assertThat(kindsIn(line)).isEmpty();
