@@ -30,11 +30,6 @@
       <artifactId>junit-platform-launcher</artifactId>
     </dependency>
     <dependency>
-      <!-- `forced` and `random` rewrite classes with the ASM in it -->
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy</artifactId>
-    </dependency>
-    <dependency>
       <!-- for the authors of checks -->
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>

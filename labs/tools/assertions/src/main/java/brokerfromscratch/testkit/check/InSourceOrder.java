@@ -1,14 +1,13 @@
 package brokerfromscratch.testkit.check;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.Label;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.utility.OpenedClassReader;
 import org.junit.jupiter.api.MethodDescriptor;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.MethodOrdererContext;
@@ -31,17 +30,14 @@ public final class InSourceOrder implements MethodOrderer {
     /** Returns the name of the method for each line of code. */
     private static List<String> byLine(Class<?> type) {
         var methods = new TreeMap<Integer, String>();
-        OpenedClassReader.of(ClassFileLocator.ForClassLoader.read(type)).accept(new ClassVisitor(OpenedClassReader.ASM_API) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
-                return new MethodVisitor(api) {
-                    @Override
-                    public void visitLineNumber(int line, Label start) {
-                        methods.putIfAbsent(line, name);
-                    }
-                };
+        try (var file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            for (var method : ClassFile.of().parse(file.readAllBytes()).methods()) {
+                method.code().flatMap(code -> code.findAttribute(Attributes.lineNumberTable())).ifPresent(table ->
+                    table.lineNumbers().forEach(line -> methods.putIfAbsent(line.lineNumber(), method.methodName().toString())));
             }
-        }, 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return List.copyOf(methods.values());
     }
 

@@ -4,9 +4,6 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 
 /**
  * Runs code that waits for a slow response, although no real time passes. Sleeps and waits with a timeout, for a latch for
@@ -28,7 +25,8 @@ public final class SlowResponse {
     public static void run(Duration delay, Class<? extends Runnable> scenario) {
         CURRENT.set(new SlowResponse(delay));
         try {
-            new RewrittenPackage(scenario, any -> true, (type, next) -> new Waits(new FastClock.ReadsFastClock(next))).run();
+            RewrittenClasses.ofPackage(scenario, _ -> true, new TimedCalls(SlowResponse.class, FastClock.class, Set.of())::in)
+                .run(scenario);
         } finally {
             CURRENT.remove();
         }
@@ -40,7 +38,7 @@ public final class SlowResponse {
         return current == null ? OptionalLong.empty() : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(current.skippedNanos));
     }
 
-    /** Called by rewritten code. Returns how many nanoseconds to wait in place of this timeout. */
+    /** Returns how many nanoseconds to wait in place of this timeout. */
     public static long realNanos(long timeout, TimeUnit unit) {
         var current = CURRENT.get();
         var nanos = unit.toNanos(timeout);
@@ -52,36 +50,10 @@ public final class SlowResponse {
         return nanos < remaining ? 0 : nanos;
     }
 
-    private static final class Waits extends ShortSleeps.Sleeps {
-        private static final String TIMEOUT = "JL" + UNIT + ";)";
-
-        Waits(MethodVisitor next) {
-            super(next);
-        }
-
-        @Override
-        void changeNanos() {
-            pushNanoseconds();
-            callRealNanos();
-        }
-
-        /** The future of a mock has to count its timeouts itself, because a call of its {@code get} makes it respond. */
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            if (WAITS.contains(name) && descriptor.contains(TIMEOUT) && !owner.equals("java/util/concurrent/Future")) {
-                callRealNanos();
-                pushNanoseconds();
-            }
-            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-        }
-
-        private void pushNanoseconds() {
-            visitFieldInsn(Opcodes.GETSTATIC, UNIT, "NANOSECONDS", "L" + UNIT + ";");
-        }
-
-        private void callRealNanos() {
-            mv.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(SlowResponse.class), "realNanos", "(" + TIMEOUT + "J",
-                false);
-        }
+    /** Called by rewritten code. A mock's future counts its timeouts itself, because a call of {@code get} makes it respond. */
+    static Object timed(TimedCall call) throws Throwable {
+        var isSkipped = call.kind() == TimedCall.Kind.SLEEP
+            || WAITS.contains(call.name()) && !call.owner().equals("java/util/concurrent/Future");
+        return isSkipped ? call.proceedWith(realNanos(call.nanos(), TimeUnit.NANOSECONDS)) : call.proceed();
     }
 }

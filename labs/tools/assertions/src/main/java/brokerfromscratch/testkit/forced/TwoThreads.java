@@ -1,6 +1,22 @@
 package brokerfromscratch.testkit.forced;
 
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_void;
+
 import brokerfromscratch.testkit.check.CheckFailure;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -9,10 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import net.bytebuddy.jar.asm.Label;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 
 /**
  * Forces an order on two threads, so that a race is found in each run, and not only with luck.
@@ -59,7 +71,8 @@ public final class TwoThreads {
 
     /** Runs a new object of this class. In it, {@link #interrupt} can stop those classes of its package that are accepted. */
     public static void run(Class<? extends Runnable> scenario, Predicate<String> simpleNames) {
-        new RewrittenPackage(scenario, simpleNames, Points::new).run();
+        RewrittenClasses.ofPackage(scenario, simpleNames, type -> ClassTransform.transformingMethodBodies(new Points(type)))
+            .run(scenario);
     }
 
     /**
@@ -125,52 +138,42 @@ public final class TwoThreads {
     }
 
     /** Inserts the calls of {@link #reached}. */
-    private static final class Points extends MethodVisitor {
-        private static final int FREE_LOCALS = 200;
-
+    private static final class Points implements CodeTransform {
         private final String file;
         private int line;
 
-        Points(String type, MethodVisitor next) {
-            super(Opcodes.ASM9, next);
-            file = type.replaceFirst("\\$.*", "") + ".java";
+        Points(ClassModel type) {
+            file = type.thisClass().asSymbol().displayName().replaceFirst("\\$.*", "") + ".java";
         }
 
         @Override
-        public void visitLineNumber(int number, Label start) {
-            line = number;
-            super.visitLineNumber(number, start);
-        }
-
-        @Override
-        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-            super.visitInsn(Opcodes.ACONST_NULL);
-            report(name);
-            super.visitFieldInsn(opcode, owner, name, descriptor);
+        public void accept(CodeBuilder code, CodeElement element) {
+            switch (element) {
+                case LineNumber number -> line = number.line();
+                case FieldInstruction field -> report(code.aconst_null(), field.name().stringValue());
+                case InvokeInstruction call when call.owner().asInternalName().startsWith("java/util/")
+                    && (call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE) -> report(code, call);
+                default -> {}
+            }
+            code.with(element);
         }
 
         /** The receiver is below the arguments on the stack, so they are put aside for a moment. */
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            if (owner.startsWith("java/util/") && (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)) {
-                var arguments = Type.getArgumentTypes(descriptor);
-                for (int i = arguments.length - 1; i >= 0; i--) {
-                    super.visitVarInsn(arguments[i].getOpcode(Opcodes.ISTORE), FREE_LOCALS + 2 * i);
-                }
-                super.visitInsn(Opcodes.DUP);
-                report(name);
-                for (int i = 0; i < arguments.length; i++) {
-                    super.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), FREE_LOCALS + 2 * i);
-                }
+        private void report(CodeBuilder code, InvokeInstruction call) {
+            var kinds = call.typeSymbol().parameterList().stream().map(TypeKind::from).toList();
+            var slots = kinds.stream().mapToInt(code::allocateLocal).toArray();
+            for (var i = slots.length - 1; i >= 0; i--) {
+                code.storeLocal(kinds.get(i), slots[i]);
             }
-            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+            report(code.dup(), call.name().stringValue());
+            for (var i = 0; i < slots.length; i++) {
+                code.loadLocal(kinds.get(i), slots[i]);
+            }
         }
 
-        private void report(String member) {
-            super.visitLdcInsn(member);
-            super.visitLdcInsn(file + ":" + line);
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(TwoThreads.class), "reached",
-                "(Ljava/lang/Object;Ljava/lang/String;Ljava/lang/String;)V", false);
+        private void report(CodeBuilder code, String member) {
+            code.ldc(member).ldc(file + ":" + line).invokestatic(ClassDesc.of(TwoThreads.class.getName()), "reached",
+                MethodTypeDesc.of(CD_void, CD_Object, CD_String, CD_String));
         }
     }
 }

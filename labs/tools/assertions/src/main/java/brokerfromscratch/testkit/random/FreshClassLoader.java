@@ -90,7 +90,7 @@ final class FreshClassLoader extends ClassLoader {
     }
 
     private Class<?> rewritten(String name, byte[] original) {
-        var bytes = LoggedMethod.allIn(original, name, logged);
+        var bytes = LoggedMethod.allIn(original, getParent(), name, logged);
         var type = defineClass(name, bytes, 0, bytes.length);
         learnersClasses.add(type);
         return type;

@@ -2,6 +2,14 @@ package brokerfromscratch.kafkatests.run;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.nio.charset.Charset;
 import java.security.ProtectionDomain;
@@ -10,12 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.ClassWriter;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 import org.apache.kafka.common.utils.internals.Exit;
 
 /**
@@ -39,31 +41,27 @@ public final class ConsolePerTest {
         ByteBuddyAgent.install().addTransformer(new ClassFileTransformer() {
             @Override
             public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
-                return name != null && name.contains("kafka/") && name.contains("Test") ? redirected(bytes) : null;
+                return name != null && name.contains("kafka/") && name.contains("Test") ? redirected(bytes, loader) : null;
             }
         });
     }
 
-    private static byte[] redirected(byte[] classFile) {
-        var writer = new ClassWriter(0);
-        new ClassReader(classFile).accept(new ClassVisitor(Opcodes.ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] exceptions) {
-                return redirecting(super.visitMethod(access, name, type, signature, exceptions));
-            }
-        }, 0);
-        return writer.toByteArray();
+    private static byte[] redirected(byte[] classFile, ClassLoader loader) {
+        var files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(loader)));
+        return files.transformClass(files.parse(classFile), ClassTransform.transformingMethodBodies(
+            method -> method.code().stream().flatMap(CodeModel::elementStream).anyMatch(ConsolePerTest::isRedirected),
+            (code, element) -> {
+                if (element instanceof InvokeInstruction call && isRedirected(call)) {
+                    code.invokestatic(ClassDesc.of(ConsolePerTest.class.getName()), call.name().stringValue(), call.typeSymbol());
+                } else {
+                    code.with(element);
+                }
+            }));
     }
 
-    private static MethodVisitor redirecting(MethodVisitor next) {
-        return new MethodVisitor(Opcodes.ASM9, next) {
-            @Override
-            public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
-                var isOurs = opcode == Opcodes.INVOKESTATIC && REDIRECTED.contains(name);
-                var target = isOurs ? Type.getInternalName(ConsolePerTest.class) : owner;
-                super.visitMethodInsn(opcode, target, name, type, isInterface);
-            }
-        };
+    private static boolean isRedirected(CodeElement element) {
+        return element instanceof InvokeInstruction call && call.opcode() == Opcode.INVOKESTATIC
+            && REDIRECTED.contains(call.name().stringValue());
     }
 
     private static PrintStream forwardingTo(Supplier<PrintStream> target) {
