@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * <pre>
  *   src                 the learner's test class, and three monitors
  *   given               what a test needs when Maven runs it
- *   answers             our tests, our fixes, and other answers that the build judges
- *   judge/src/shipped   src as the learner gets it
+ *   answers             the bugs, our tests, our fixes, and other answers that the build judges
+ *   judge/src/shipped   src as the learner gets it. Its monitors are generated from a correct one and the bugs
  *   judge/src/checks    the checks
  * </pre>
  */
