@@ -1,5 +1,6 @@
 # Other answers, which FailureTestsCheck judges. One with a `message` is wrong, and its verdict must contain that text.
 # `test` is the body of a test, in which `topics` exists. `edits` change our fixed monitor of that step.
+# `source` replaces the test's @EnumSource. With `tier: release`, only a release's tests judge the answer.
 
 # ---- wrong tests ----
 - seen: always fails
@@ -111,8 +112,49 @@
         monitor.runUntil(() -> topics.committed("monitors", 0) == 1);
     }
   message: Even a correct monitor doesn't get past this fault
+- seen: asserts directly after the fault
+  step: 1
+  test: |
+    topics.send(0, "c1=-18");
+    var fault = cluster.next("OffsetCommit").failWith("REBALANCE_IN_PROGRESS");
+    try (var monitor = new RunningMonitor(version, cluster)) {
+        fault.await();
+        assertThat(monitor.hasCrashed()).isFalse();
+    }
+  message: monitor.hasCrashed() || topics.committed("monitors", 0) == 1);
+- seen: looks for the commit directly after the fault
+  step: 2
+  tier: release
+  test: |
+    topics.send(0, "c1=sensor error");
+    var fault = cluster.next("Produce").failWith("TOPIC_AUTHORIZATION_FAILED");
+    try (var monitor = new RunningMonitor(version, cluster)) {
+        fault.await();
+        assertThat(topics.committed("monitors", 0) == 0 || !topics.read("readings-dlt").isEmpty()).isTrue();
+    }
+  message: finds the bug only if the monitor is faster than the test
+- seen: always starts the correct monitor
+  step: 1
+  tier: release
+  test: |
+    topics.send(0, "c1=-18");
+    cluster.next("OffsetCommit").failWith("REBALANCE_IN_PROGRESS");
+    try (var monitor = new RunningMonitor(Version.CORRECT, cluster)) {
+        monitor.runUntil(() -> topics.committed("monitors", 0) == 1);
+    }
+  message: starts CORRECT, but never ONE
 
 # ---- right tests ----
+- seen: has its versions in a table
+  step: 1
+  tier: release
+  source: CsvSource({"CORRECT", "ONE"})
+  test: |
+    topics.send(0, "c1=-18");
+    cluster.next("OffsetCommit").failWith("REBALANCE_IN_PROGRESS");
+    try (var monitor = new RunningMonitor(version, cluster)) {
+        monitor.runUntil(() -> topics.committed("monitors", 0) == 1);
+    }
 - seen: expels the member, and sleeps
   step: 1
   test: |
@@ -212,22 +254,56 @@
     - replace: process(partition, records.records(partition));
       with: process(partition, records.records(partition)); consumer.commitAsync();
   message: is committed without that
+- seen: waits five seconds for a dead letter, and then goes on
+  step: 2
+  edits:
+    - replace: deadLetters.add(e);
+      with: |
+        try { background.submit(() -> { deadLetters.add(e); return null; }).get(5, TimeUnit.SECONDS); }
+        catch (java.util.concurrent.TimeoutException slow) { }
+  message: reaches its timeout of 5 s
+- seen: drops a dead letter when the producer has timed out
+  step: 2
+  tier: release
+  edits:
+    - replace: deadLetters.add(e);
+      with: try { deadLetters.add(e); } catch (ExecutionException x) { if (!(x.getCause() instanceof TimeoutException)) throw x; }
+  message: REQUEST_TIMED_OUT
+- seen: waits in a way that lab can't shorten
+  step: 2
+  tier: release
+  edits:
+    - replace: deadLetters.add(e);
+      with: |
+        java.util.concurrent.Callable<Void> letter = () -> { deadLetters.add(e); return null; };
+        background.invokeAll(List.of(letter), 5, TimeUnit.MINUTES).getFirst().get();
+  message: lab can't shorten this wait
 
 # ---- right fixes ----
+- seen: sleeps after a failed commit, and asks for the committed offsets
+  step: 1
+  tier: release
+  edits:
+    - replace: // We try again after the next poll.
+      with: try { Thread.sleep(8_000, 0); } catch (InterruptedException stop) { } consumer.committed(consumer.assignment());
 - seen: leaves a failed commit to the next one
   step: 1
+  tier: release
   edits: [{replace: "// We try again after the next poll.", with: "uncommitted = false;"}]
 - seen: commits without waiting
   step: 1
+  tier: release
   edits: [{replace: "consumer.commitSync();", with: "consumer.commitAsync();"}]
 - seen: waits for the other thread
   step: 2
+  tier: release
   edits:
     - {replace: "deadLetters.add(e);", with: "background.submit(() -> { deadLetters.add(e); return null; }).get();"}
     - replace: deadLetters.add(record, e);
       with: background.submit(() -> { deadLetters.add(record, e); return null; }).get();
 - seen: retries a dead letter until it's stored
   step: 2
+  tier: release
   edits:
     - replace: deadLetters.add(e);
       with: while (true) { try { deadLetters.add(e); break; } catch (ExecutionException again) { TimeUnit.SECONDS.sleep(5); } }
@@ -235,6 +311,7 @@
       with: try { deadLetters.add(record, e); } catch (ExecutionException again) { consumer.seek(partition, record.offset()); return; }
 - seen: keeps the commit in the loop, and catches its exceptions there
   step: 3
+  tier: release
   edits:
     - replace: process(partition, records.records(partition));
       with: |

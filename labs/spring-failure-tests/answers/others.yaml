@@ -61,7 +61,7 @@
 - seen: waits only in the listener
   step: 2
   edits: [{replace: ".join(),", with: ","}]
-  message: is committed without that
+  message: the error handler's recoverer takes over
 - seen: waits only in the error handler
   step: 2
   edits: [{replace: ".join();", with: ";"}]
@@ -87,11 +87,12 @@
             try { work.process(record.key(), Integer.parseInt(record.value())); ack.acknowledge(); return; }
             catch (SocketTimeoutException again) { }
         }
-  message: slow=-15 is committed without that
+  message: slow=-17 is committed without that
 
 # ---- right fixes ----
 - seen: restarts the container
   step: 1
+  tier: release
   edits:
     - {replace: "spring.kafka.listener.auth-exception-retry-interval=10s", with: ""}
     - replace: // end::handler[]
@@ -103,6 +104,16 @@
         }
 - seen: asks for the reading again with nack, and pauses as long as it would at work
   step: 3
+  tier: release
   edits:
     - {replace: "throw e;", with: "ack.nack(java.time.Duration.ofSeconds(10));"}
     - {replace: "new FixedBackOff(10, 2)", with: "new FixedBackOff(10_000, 2)"}
+- seen: uses retry topics
+  step: 3
+  tier: release
+  edits:
+    - replace: "@KafkaListener("
+      with: |
+        @org.springframework.kafka.annotation.RetryableTopic(exclude = NumberFormatException.class,
+            backOff = @org.springframework.kafka.annotation.BackOff(delay = 5_000))
+        @KafkaListener(

@@ -2,11 +2,14 @@ package shipping;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.trial.TrialTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Step(3)
 @DisplayName("Step 3: Good readings are skipped")
+@ExtendWith(TrialTime.class)
 class Bug3Check {
     @Test
     @DisplayName("your test fails for Monitor3's bug, and passes for every correct monitor")

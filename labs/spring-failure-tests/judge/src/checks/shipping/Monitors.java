@@ -5,20 +5,21 @@ import static java.util.Objects.requireNonNullElse;
 import brokerfromscratch.testkit.trial.ClientSettings;
 import brokerfromscratch.testkit.trial.Contestant;
 import brokerfromscratch.testkit.trial.FixJudge;
+import brokerfromscratch.testkit.trial.Outages;
 import brokerfromscratch.testkit.trial.Situation;
-import brokerfromscratch.testkit.trial.Sleeps;
 import brokerfromscratch.testkit.trial.TestJudge;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
-import org.springframework.util.backoff.BackOff;
+import org.springframework.kafka.listener.RetryListener;
 
 /** The listeners of this edition, and the situations that a fixed one must survive. */
 final class Monitors {
@@ -30,10 +31,11 @@ final class Monitors {
     static final List<Contestant> YOURS = List.of(of("your Listener1", Listener1.class),
         of("your Listener2", Listener2.class), of("your Listener3", Listener3.class));
     /** All three get the same, because a fix can bring in another of the bugs. */
-    private static final List<Situation> SITUATIONS = List.of(Situation.ordinary(),
-        Situation.missingPermission("Fetch", "TOPIC_AUTHORIZATION_FAILED"),
-        Situation.missingPermission("JoinGroup", "GROUP_AUTHORIZATION_FAILED"),
-        Situation.refusedDeadLetter("c2=sensor error"), Situation.refusedDeadLetter("broken=-17"), Situation.slowService());
+    private static final List<Situation> SITUATIONS = Stream.of(
+        List.of(Situation.ordinary(), Situation.missingPermission("Fetch", "TOPIC_AUTHORIZATION_FAILED"),
+            Situation.missingPermission("JoinGroup", "GROUP_AUTHORIZATION_FAILED"), Situation.slowService()),
+        Outages.ofDeadLetters(), Outages.ofWork(), List.of(Situation.seriousError("OffsetCommit")))
+        .flatMap(List::stream).toList();
 
     private Monitors() {}
 
@@ -46,9 +48,9 @@ final class Monitors {
     }
 
     private static Contestant of(String name, Class<?> listener) {
-        return new Contestant(name, (clients, work) -> {
+        return new Contestant(name, (clients, work, story) -> {
             var application = new Application(listener, properties(clients), work::process);
-            application.containers().forEach(Monitors::shortenPauses);
+            application.containers().forEach(container -> tellRecoveries(container, story));
             application.start();
             var stopped = new CountDownLatch(1);
             return new Contestant.Controls(() -> {
@@ -59,41 +61,36 @@ final class Monitors {
         });
     }
 
-    /** Ten seconds are a good choice at work, but too long for a verdict. */
-    private static void shortenPauses(MessageListenerContainer container) {
-        if (container.getContainerProperties().getAuthExceptionRetryInterval() != null) {
-            container.getContainerProperties().setAuthExceptionRetryInterval(Duration.ofMillis(10));
-        }
+    /** Otherwise, a reading that the error handler loses would seem to be lost by the listener's method. */
+    @SuppressWarnings("unchecked")
+    private static void tellRecoveries(MessageListenerContainer container, Consumer<String> story) {
         if (container instanceof AbstractMessageListenerContainer<?, ?> known
                 && known.getCommonErrorHandler() instanceof DefaultErrorHandler handler) {
-            shortenBackOff(handler);
+            var fields = new DirectFieldAccessor(handler);                  // it has no getter for its listeners
+            var own = (List<RetryListener>) fields.getPropertyValue("failureTracker.retryListeners");
+            handler.setRetryListeners(Stream.concat(own.stream().filter(each -> !(each instanceof Recoveries)),
+                Stream.of(new Recoveries(story))).toArray(RetryListener[]::new));
         }
     }
 
-    /** Reads two fields, because the handler has no getters for them. */
-    @SuppressWarnings("unchecked")
-    private static void shortenBackOff(DefaultErrorHandler handler) {
-        var fields = new DirectFieldAccessor(handler);
-        var usual = (BackOff) fields.getPropertyValue("failureTracker.backOff");
-        var special = (BiFunction<Object, Exception, BackOff>) fields.getPropertyValue("userBackOffFunction");
-        handler.setBackOffFunction((record, failure) -> shortened(requireNonNullElse(special.apply(record, failure), usual)));
+    private record Recoveries(Consumer<String> story) implements RetryListener {
+        @Override
+        public void failedDelivery(ConsumerRecord<?, ?> record, Exception failure, int attempt) {}
+
+        @Override
+        public void recovered(ConsumerRecord<?, ?> record, Exception failure) {
+            story.accept("has thrown %s for %s=%s; the error handler's recoverer takes over, and returns".formatted(
+                requireNonNullElse(failure.getCause(), failure).getClass().getSimpleName(), record.key(), record.value()));
+        }
     }
 
-    /** Keeps the number of attempts, because {@code STOP} is negative. */
-    private static BackOff shortened(BackOff backOff) {
-        return () -> {
-            var pauses = backOff.start();
-            return () -> Sleeps.shortened(pauses.nextBackOff());
-        };
-    }
-
-    /** Takes only the pauses and timeouts, and leaves all else to the listener's own properties. */
+    /** Takes only the pauses, timeouts and retries, and leaves all else to the listener's own properties. */
     private static Properties properties(ClientSettings clients) {
         var properties = new Properties();
         properties.put("spring.kafka.bootstrap-servers", clients.bootstrapServers());
         Map.of("consumer", clients.consumer(), "producer", clients.producer()).forEach((client, settings) ->
             settings.forEach((name, value) -> {
-                if (name.toString().matches(".*\\.ms|.*metric.*")) {
+                if (name.toString().matches(".*\\.ms|.*metric.*|retries")) {
                     properties.put("spring.kafka.%s.properties.%s".formatted(client, name), value.toString());
                 }
             }));

@@ -1,5 +1,6 @@
 package brokerfromscratch.proofs;
 
+import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +51,7 @@ class FailureTestsCheck {
             static final java.util.concurrent.atomic.AtomicInteger RUNS = new java.util.concurrent.atomic.AtomicInteger();
 
             @org.junit.jupiter.params.ParameterizedTest
-            @org.junit.jupiter.params.provider.EnumSource(names = {"%s", "CORRECT"})
+            @org.junit.jupiter.params.provider.%s
             void other(Version version, TestCluster cluster) throws Exception {
                 var topics = Topics.empty(cluster);
                 %s
@@ -61,7 +63,7 @@ class FailureTestsCheck {
     private static Path folder;
 
     /** An entry of {@code answers/others.yaml}, which explains the fields. */
-    record Answer(String seen, int step, String test, List<Mistake> edits, String message) {}
+    record Answer(String seen, int step, String test, String source, List<Mistake> edits, String message, String tier) {}
 
     static List<ExerciseLab> editions() {
         return Course.of(REPOSITORY).exercises().stream().filter(ExerciseLab::exists).toList();
@@ -106,8 +108,19 @@ class FailureTestsCheck {
     @TestFactory
     @DisplayName("each wrong answer is refused for its own reason, and each right one passes")
     Stream<DynamicTest> otherAnswers() {
+        return answers(answer -> answer.tier() == null);
+    }
+
+    @TestFactory
+    @Tag("release")
+    @DisplayName("the same goes for the answers that take long to judge")
+    Stream<DynamicTest> slowAnswers() {
+        return answers(answer -> answer.tier() != null);
+    }
+
+    private static Stream<DynamicTest> answers(Predicate<Answer> which) {
         return IntStream.range(0, Integer.getInteger("rounds", 1)).boxed().flatMap(_ -> editions().stream())
-            .flatMap(lab -> Stream.of(YamlFile.read(lab.answers().resolve("others.yaml"), Answer[].class))
+            .flatMap(lab -> Stream.of(YamlFile.read(lab.answers().resolve("others.yaml"), Answer[].class)).filter(which)
                 .filter(answer -> (lab.lab() + ": " + answer.seen()).matches(System.getProperty("answers", ".*")))
                 .map(answer -> dynamicTest(lab.lab() + ": " + answer.seen(), () -> judge(answer, lab))));
     }
@@ -129,7 +142,8 @@ class FailureTestsCheck {
         sources.remove("shipping/OurAnswers.java");
         if (answer.test() != null) {
             var version = List.of("ONE", "TWO", "THREE").get(answer.step() - 1);
-            sources.put("shipping/OtherTest.java", TEST_CLASS.formatted(version, answer.test()));
+            var source = requireNonNullElse(answer.source(), "EnumSource(names = {\"%s\", \"CORRECT\"})".formatted(version));
+            sources.put("shipping/OtherTest.java", TEST_CLASS.formatted(source, answer.test()));
         } else {
             var monitor = sources.keySet().stream().filter(file -> file.endsWith(answer.step() + ".java")).findAny()
                 .orElseThrow();

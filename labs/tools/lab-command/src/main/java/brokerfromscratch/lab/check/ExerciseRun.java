@@ -2,7 +2,6 @@ package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
-import brokerfromscratch.lab.marks.SourceLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,10 +22,8 @@ import java.util.stream.Stream;
  * @param jars  Spring, in that edition
  */
 public record ExerciseRun(List<String> given, List<String> jars) implements Judge {
-    /** One check starts up to eight brokers. */
-    private static final int USUAL_LIMITS = 6;
-    private static final String SLEEPS = "brokerfromscratch.testkit.trial.Sleeps";
-    private static final String IN_PARENTHESES = "\\((?:[^()]|\\([^()]*\\))*+\\)";
+    /** One check starts about twenty brokers. */
+    private static final int USUAL_LIMITS = 12;
 
     @Override
     public long limitMs(long usualMs) {
@@ -50,23 +47,12 @@ public record ExerciseRun(List<String> given, List<String> jars) implements Judg
         var ours = new LinkedHashMap<Path, Path>();
         files().stream().flatMap(ExerciseRun::javaFiles).forEach(file -> ours.put(file.getFileName(), file));
         var theirs = javaFiles(sources).filter(file -> !ours.containsKey(file.getFileName())).toList();
-        var readable = theirs.stream().filter(SourceLimits::isSmallEnough).toList();
-        var texts = renamed(shipped);
-        readable.stream().filter(file -> !withShortPauses(text(file)).equals(text(file)))
-            .forEach(file -> texts.put(file, withShortPauses(text(file))));
-        var problem = session.compileExercise(Stream.concat(theirs.stream(), ours.values().stream()).toList(), texts, request,
-            classes);
+        var problem = session.compileExercise(Stream.concat(theirs.stream(), ours.values().stream()).toList(), renamed(shipped),
+            request, classes);
         if (problem.isEmpty()) {
-            listChanged(readable, sources, shipped, classes.folder());
+            listChanged(theirs, sources, shipped, classes.folder());
         }
         return problem;
-    }
-
-    /** Replaces {@code Thread.sleep}, a {@code TimeUnit}'s {@code sleep}, and the pause of Spring's {@code nack}. */
-    private static String withShortPauses(String source) {
-        return source.replaceAll("(?<![\\w.])(java\\.lang\\.)?Thread\\.sleep\\(", SLEEPS + ".sleep(")
-            .replaceAll("(?<![\\w.])([\\w.]*(?:SECONDS|MINUTES))\\.sleep\\(", SLEEPS + ".sleep($1, ")
-            .replaceAll("\\.nack\\(((?:[^(),]|" + IN_PARENTHESES + ")++)\\)", ".nack(" + SLEEPS + ".shortened($1))");
     }
 
     private static Map<Path, String> renamed(Path shipped) {

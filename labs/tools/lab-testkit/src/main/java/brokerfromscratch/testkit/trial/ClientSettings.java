@@ -1,6 +1,5 @@
 package brokerfromscratch.testkit.trial;
 
-import java.time.Duration;
 import java.util.Properties;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -9,16 +8,16 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * The settings of a trial's clients. Their pauses are short, and their timeouts are too long for a busy computer to reach.
  *
- * @param commitTimeout how long {@code commitSync} tries
+ * @param retries how often a producer repeats a request before its record fails
  */
-public record ClientSettings(String bootstrapServers, Duration commitTimeout) {
+public record ClientSettings(String bootstrapServers, int retries) {
     public static final String READINGS = "readings";
     public static final String DEAD_LETTERS = "readings-dlt";
     public static final String GROUP = "monitors";
-    static final int RETRY_BACKOFF_MS = 20;
+    private static final int RETRY_BACKOFF_MS = 20;
 
     public ClientSettings(String bootstrapServers) {
-        this(bootstrapServers, Duration.ofMinutes(1));
+        this(bootstrapServers, Integer.MAX_VALUE);
     }
 
     public Properties producer() {
@@ -26,6 +25,7 @@ public record ClientSettings(String bootstrapServers, Duration commitTimeout) {
         settings.put("key.serializer", StringSerializer.class);
         settings.put("value.serializer", StringSerializer.class);
         settings.put("linger.ms", 0);
+        settings.put("retries", retries);
         return settings;
     }
 
@@ -40,7 +40,6 @@ public record ClientSettings(String bootstrapServers, Duration commitTimeout) {
         settings.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
         settings.put("heartbeat.interval.ms", 100);
         settings.put("fetch.max.wait.ms", 25);
-        settings.put("default.api.timeout.ms", (int) commitTimeout.toMillis());
         return settings;
     }
 

@@ -2,6 +2,7 @@ package brokerfromscratch.testkit.trial;
 
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.function.Executable;
 
 /**
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.function.Executable;
  */
 public record Contestant(String name, Factory factory) {
     public interface Factory {
-        Controls create(ClientSettings settings, Work work) throws Exception;
+        /** @param story takes what the monitor does where no request shows it, as words that follow "monitor" */
+        Controls create(ClientSettings settings, Work work, Consumer<String> story) throws Exception;
     }
 
     public interface Work {

@@ -13,15 +13,15 @@ import minibroker.testing.NextRequests;
 import minibroker.testing.TestCluster;
 
 /** The cluster and its rules as the learner's test gets them. Their waits end when nothing will happen any more. */
-record JudgedCluster(Trial trial, Object real) implements InvocationHandler {
+record JudgedCluster(Turns turns, Object real) implements InvocationHandler {
     private static final Set<String> LETS_MONITORS_GO_ON = Set.of("restart", "resume", "repair", "cancel");
 
-    static TestCluster of(Trial trial) {
-        return (TestCluster) judged(TestCluster.class, trial, trial.cluster());
+    static TestCluster of(Turns turns) {
+        return (TestCluster) judged(TestCluster.class, turns, turns.trial().cluster());
     }
 
-    private static Object judged(Class<?> type, Trial trial, Object real) {
-        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new JudgedCluster(trial, real));
+    private static Object judged(Class<?> type, Turns turns, Object real) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new JudgedCluster(turns, real));
     }
 
     @Override
@@ -31,11 +31,11 @@ record JudgedCluster(Trial trial, Object real) implements InvocationHandler {
         }
         var result = call(method, arguments);
         if (LETS_MONITORS_GO_ON.contains(method.getName())) {
-            trial.story().note();
-            trial.settle();
+            turns.trial().story().note();
+            turns.afterAction();
         }
         var type = method.getReturnType();
-        return type == NextRequests.class || type == Fault.class ? judged(type, trial, result) : result;
+        return type == NextRequests.class || type == Fault.class ? judged(type, turns, result) : result;
     }
 
     /** Each of these methods has a form whose last parameter is the timeout. Without any time, it looks once. */
@@ -48,12 +48,14 @@ record JudgedCluster(Trial trial, Object real) implements InvocationHandler {
         var isLastLook = false;
         while (true) {
             try {
-                return call(look, withoutTime);
+                var result = call(look, withoutTime);
+                turns.afterWait();
+                return result;
             } catch (AssertionError notYet) {
                 if (isLastLook) {
                     throw notYet;
                 }
-                isLastLook = !trial.advance();
+                isLastLook = !turns.advance();
             }
         }
     }

@@ -5,23 +5,25 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /**
- * What the exercise's {@code RunningMonitor} does while {@code lab} judges a test. It starts the trial's kind of monitor,
- * whichever version the test names, so a test can tell monitors apart only by what they do.
+ * What the exercise's {@code RunningMonitor} does while {@code lab} judges a test. For the version with the bug, it starts the
+ * run's kind of monitor, which may be a correct one. So a test can tell monitors apart only by what they do.
  */
 public class JudgedMonitor implements AutoCloseable {
-    private final Trial trial = TestRun.current().trial();
-    private final MonitorThread monitor = trial.start();
+    private final Turns turns = TestRun.current().turns();
+    private final MonitorThread monitor;
 
-    protected JudgedMonitor() {
-        trial.settle();
+    protected JudgedMonitor(Enum<?> version) {
+        monitor = TestRun.current().start(version);
+        turns.afterStart();
     }
 
     public List<String> processed() {
         return monitor.processed();
     }
 
+    /** Spring's container also stops for a moment when it restarts. */
     public boolean hasCrashed() {
-        return monitor.hasCrashed();
+        return monitor.crash() != null || !turns.trial().await(() -> !monitor.hasCrashed());
     }
 
     public void runUntil(Callable<Boolean> condition) {
@@ -34,10 +36,8 @@ public class JudgedMonitor implements AutoCloseable {
 
     @Override
     public void close() {
-        monitor.stop();
-        if (!trial.await(monitor::hasEnded)) {
+        if (!turns.stop(monitor)) {
             throw new AssertionError("The monitor doesn't stop");
         }
-        trial.settle();
     }
 }

@@ -11,7 +11,8 @@ import org.awaitility.core.ConditionFactory;
 public class JudgedTopics {
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final Trial trial = TestRun.current().trial();
+    private final Turns turns = TestRun.current().turns();
+    private final Trial trial = turns.trial();
 
     protected JudgedTopics() throws ExecutionException, InterruptedException {
         trial.topics().empty();
@@ -24,7 +25,7 @@ public class JudgedTopics {
     public void send(int partition, String... readings) throws ExecutionException, InterruptedException {
         for (var reading : readings) {
             trial.topics().send(partition, reading);
-            trial.settle();
+            turns.afterAction();
         }
     }
 

@@ -2,25 +2,20 @@ package brokerfromscratch.testkit.trial;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * One start of a monitor. Its work always fails for the container {@code broken}. It times out twice for {@code flaky}, and for
- * {@code slow} more often than a monitor tries by itself.
- */
+/** One start of a monitor. Its work always fails for the container {@code broken}, and times out twice for {@code flaky}. */
 final class MonitorThread {
     /** The command {@code lab} doesn't use a process again that has a thread with this name. */
     private static final String NAME = "monitor on trial";
-    private static final Map<String, Integer> TIMEOUTS = Map.of("flaky", 2, "slow", 11);
+    private static final int FLAKY_TIMEOUTS = 2;
 
     private final Trial trial;
     private final List<String> processed = new CopyOnWriteArrayList<>();
-    private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
+    private final AtomicInteger flakyAttempts = new AtomicInteger();
     private final CompletableFuture<Contestant.Controls> controls = new CompletableFuture<>();
     private final Thread thread;
     private volatile Throwable crash;
@@ -40,7 +35,8 @@ final class MonitorThread {
 
     private void run(Contestant contestant, ClientSettings settings) {
         try {
-            controls.complete(contestant.factory().create(settings, this::work));
+            trial.clock().adoptThread();
+            controls.complete(contestant.factory().create(settings, this::work, what -> trial.story().tell("monitor", what)));
             controls.join().run().execute();
             if (!isStopping) {
                 throw new IllegalStateException("run has returned, although nobody has called stop");
@@ -57,11 +53,12 @@ final class MonitorThread {
     }
 
     private void work(String container, int celsius) throws IOException {
+        trial.beforeWork().process(container, celsius);
         if (container.equals("broken")) {
             trial.story().tell("fault", "the work fails for broken=" + celsius);
             throw new IOException("the alarm service does not respond");
         }
-        if (attempts.merge(container, 1, Integer::sum) <= TIMEOUTS.getOrDefault(container, 0)) {
+        if (container.equals("flaky") && flakyAttempts.incrementAndGet() <= FLAKY_TIMEOUTS) {
             trial.story().tell("fault", "the work times out for " + container + "=" + celsius);
             throw new SocketTimeoutException("the alarm service is slow");
         }
@@ -100,7 +97,7 @@ final class MonitorThread {
         thread.interrupt();
     }
 
-    void join(Duration patience) throws InterruptedException {
-        thread.join(patience);
+    boolean isAlive() {
+        return thread.isAlive();
     }
 }

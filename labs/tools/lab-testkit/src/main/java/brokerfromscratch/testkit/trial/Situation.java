@@ -2,19 +2,18 @@ package brokerfromscratch.testkit.trial;
 
 import brokerfromscratch.testkit.faults.Call;
 import brokerfromscratch.testkit.faults.Observer;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** One of our tests for a fixed monitor. Each counts requests and not seconds, so it plays the same on a busy computer. */
 public final class Situation {
     /** More than the ten attempts after which error handlers usually give up. */
-    private static final int REFUSALS = 11;
-    private static final Duration COMMIT_TIMEOUT = Duration.ofMillis(3 * ClientSettings.RETRY_BACKOFF_MS);
-    /** The client shortens a pause by at most a fifth, so one {@code commitSync} has no time for more. */
-    private static final int ATTEMPTS_OF_COMMIT = 4;
+    static final int MANY = 11;
+    private static final int MOST_ATTEMPTS = 50;
 
     interface Script {
         void run(Play play) throws Exception;
@@ -23,7 +22,7 @@ public final class Situation {
     private final String title;
     private final Script script;
 
-    private Situation(String title, Script script) {
+    Situation(String title, Script script) {
         this.title = title;
         this.script = script;
     }
@@ -38,70 +37,74 @@ public final class Situation {
 
     public static Situation ordinary() {
         return new Situation("the broker doesn't fail", play -> {
+            var attempts = new AtomicInteger();
+            play.trial().beforeWork((container, _) -> attempts.addAndGet(container.equals("broken") ? 1 : 0));
             play.trial().topics().send(0, "c1=-18", "c2=sensor error", "broken=-17");
             play.trial().topics().send(1, "c4=-16");
-            play.finish(play.trial().start());
+            play.start();
+            play.runUntil(() -> play.trial().ledger().isClosed() || attempts.get() > MOST_ATTEMPTS);
+            if (attempts.get() > MOST_ATTEMPTS) {
+                throw play.failure("a reading whose work always fails becomes a dead letter",
+                    "it's still trying broken=-17 after " + MOST_ATTEMPTS + " attempts", null);
+            }
+            play.finish();
         });
     }
 
     /** Three in a row reach each place that commits: after either partition, and after the poll. */
     public static Situation rejectedCommits(String error) {
-        return new Situation("three commits are rejected", play -> refuse(play, 3, "OffsetCommit", error, null));
+        return new Situation("three commits are rejected", play -> refuse(play, 3, "OffsetCommit", error));
     }
 
     public static Situation commitTimesOut() {
-        return new Situation("the coordinator is away until three commits have timed out",
-            play -> refuse(play, 3 * ATTEMPTS_OF_COMMIT, "OffsetCommit", "COORDINATOR_LOAD_IN_PROGRESS", COMMIT_TIMEOUT));
-    }
-
-    public static Situation missingPermission(String request, String error) {
-        return new Situation("a permission is missing for a moment", play -> refuse(play, 2, request, error, null));
-    }
-
-    private static void refuse(Play play, int count, String request, String error, Duration timeoutOrNull) throws Exception {
-        var trial = play.trial();
-        trial.topics().send(0, "c1=-18");
-        trial.topics().send(1, "c2=-17");
-        var fault = trial.cluster().next(count, request).failWith(error);
-        var monitor = timeoutOrNull == null ? trial.start()
-            : trial.start(new ClientSettings(trial.cluster().bootstrapServers(), timeoutOrNull));
-        play.runUntil(monitor, () -> fault.hits() > 0);
-        for (var hits = 2; hits <= count; hits++) {
-            var wanted = hits;
-            play.feedUntil(monitor, () -> fault.hits() >= wanted);
-        }
-        play.feedUntil(monitor, trial.ledger()::isClosed);
-        play.finish(monitor);
-    }
-
-    /** The monitor may stop, and is then started again, as Kubernetes would do. */
-    public static Situation refusedDeadLetter(String reading) {
-        return new Situation("for a while, it may not write dead letters", play -> {
-            var trial = play.trial();
-            trial.topics().send(0, "c1=-18", reading, "c3=-16");
-            var fault = trial.cluster().next(REFUSALS, "Produce").failWith("TOPIC_AUTHORIZATION_FAILED");
-            var monitor = trial.start();
-            trial.await(() -> monitor.hasCrashed() || play.isAnythingLost() || trial.ledger().isClosed());
-            play.requireNothingLost();
-            fault.cancel();
-            var hasGivenWay = monitor.hasCrashed() && trial.ledger().hasRefusedDeadLetter();
-            if (hasGivenWay) {
-                monitor.stop();
-                trial.await(monitor::hasEnded);
-            }
-            play.finish(hasGivenWay ? trial.start() : monitor);
+        return new Situation("the coordinator is away until " + MANY + " commits have timed out", play -> {
+            sendToBothPartitions(play);
+            play.trial().consumerCalls().timeOutCommits(MANY);
+            survive(play, MANY, play.trial().consumerCalls()::timedOutCommits);
         });
     }
 
-    /** A reading that times out again and again may become a dead letter, but it must not be skipped. */
+    public static Situation missingPermission(String request, String error) {
+        return new Situation("a permission is missing for a moment", play -> refuse(play, 2, request, error));
+    }
+
+    /** No monitor has to survive this error, but it must lose nothing. */
+    public static Situation seriousError(String request) {
+        var error = request.equals("Fetch") ? "CORRUPT_MESSAGE" : "UNKNOWN_SERVER_ERROR";
+        return new Situation(request + " fails with an unusual error", play -> {
+            play.allowStops(2);
+            refuse(play, 2, request, error);
+        });
+    }
+
+    private static void refuse(Play play, int count, String request, String error) throws Exception {
+        sendToBothPartitions(play);
+        survive(play, count, play.trial().cluster().next(count, request).failWith(error)::hits);
+    }
+
+    private static void sendToBothPartitions(Play play) throws Exception {
+        play.trial().topics().send(0, "c1=-18");
+        play.trial().topics().send(1, "c2=-17");
+    }
+
+    /** A monitor can be done before the last fault, because an asynchronous commit doesn't time out. */
+    private static void survive(Play play, int count, IntSupplier faults) throws Exception {
+        var ledger = play.trial().ledger();
+        play.start();
+        play.runUntil(() -> faults.getAsInt() > 0 || ledger.isClosed());
+        while (faults.getAsInt() < count && !ledger.isClosed()) {
+            var before = faults.getAsInt();
+            play.feedUntil(() -> faults.getAsInt() > before || faults.getAsInt() == count || ledger.isClosed());
+        }
+        play.feedUntil(ledger::isClosed);
+        play.finish();
+    }
+
     public static Situation slowService() {
-        return new Situation("the work times out", play -> {
-            var trial = play.trial();
-            trial.topics().send(0, "c1=-18", "flaky=-17", "c3=-16");
-            var monitor = trial.start();
-            play.finish(monitor);
-            trial.topics().send(0, "slow=-15", "c5=-14");
-            play.runUntil(monitor, trial.ledger()::isClosed);
+        return new Situation("the work times out twice", play -> {
+            play.trial().topics().send(0, "c1=-18", "flaky=-17", "c3=-16");
+            play.start();
+            play.finish();
         });
     }
 
@@ -110,7 +113,8 @@ public final class Situation {
         return new Situation("the work times out in both partitions of one poll", play -> {
             play.trial().topics().send(0, "flaky=-18");
             play.trial().topics().send(1, "flaky=-17");
-            play.finish(play.trial().start());
+            play.start();
+            play.finish();
         });
     }
 
@@ -130,7 +134,7 @@ public final class Situation {
                     }
                 }
             });
-            started.complete(trial.start());
+            started.complete(play.start());
             if (!trial.await(started.join()::hasEnded)) {
                 throw play.failure("the monitor stops", "it goes on. Does a catch swallow the WakeupException?", null);
             }
@@ -145,10 +149,10 @@ public final class Situation {
                 var fault = trial.cluster().next(request).failWith(error);
                 trial.topics().send(0, "c" + number + "=sensor error", "c" + number + "=-18");
                 var kind = monitors.get(number - 1);
-                var monitor = trial.start(kind, new ClientSettings(trial.cluster().bootstrapServers()));
-                play.runUntil(monitor, () -> fault.hits() > 0);
-                play.feedUntil(monitor, trial.ledger()::isClosed);
-                play.finish(monitor);
+                var monitor = play.start(kind, trial.settings());
+                play.runUntil(() -> fault.hits() > 0);
+                play.feedUntil(trial.ledger()::isClosed);
+                play.finish();
                 monitor.stop();
                 trial.await(monitor::hasEnded);
                 System.out.printf("%s survives %s, processes %s, and hands over at offset %d%n", kind.name(), error,

@@ -1,10 +1,12 @@
 package brokerfromscratch.testkit.trial;
 
-import java.lang.reflect.Method;
-import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import org.awaitility.Awaitility;
-import org.awaitility.core.EvaluatedCondition;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Function;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -12,92 +14,87 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Lets JUnit run one of the learner's tests in a trial. Only one runs at a time, because Awaitility's defaults are static. */
-final class TestRun implements TestExecutionListener {
-    /** Our monitors pause for at most a quarter of this. */
-    private static final Duration PATIENCE = Duration.ofMillis(500);
-    /** A test that sleeps so often while nothing can happen is in an endless loop. */
-    private static final int MOST_IDLE_SLEEPS = 200;
-    private static final String IN_VAIN = "it waits for something that never happens";
+/** Lets JUnit run the learner's tests in a trial. Only one runs at a time, because Awaitility's defaults are static. */
+final class TestRun implements TestExecutionListener, AutoCloseable {
     private static volatile TestRun current;
 
-    private final Trial trial;
-    private final Thread thread = Thread.currentThread();
+    private final Printed printed = Printed.fromNowOn();
+    private final Trial trial = new Trial(false);
+    private final Set<Enum<?>> started = new CopyOnWriteArraySet<>();
+    private final Function<Enum<?>, Contestant> monitors;
+    private final Turns turns;
+    private final TestTime time;
     private volatile Throwable failure;
-    private volatile boolean hasRun;
-    private volatile boolean isLastLook;
-    private int idleSleeps;
 
     /**
      * @param failure    null if the test has passed
      * @param showsBug   true if the monitor has broken its promise, whatever the test made of that
      * @param hasFault   true if a rule has matched
-     * @param hasMonitor true if the test has started a monitor
+     * @param started    the versions that the test has asked for
+     * @param endOffsets by the number of the partition
      */
-    record Result(String story, Throwable failure, boolean showsBug, boolean hasFault, boolean hasMonitor) {}
+    record Result(String story, String printed, Throwable failure, boolean showsBug, boolean hasFault, Set<Enum<?>> started,
+            Map<Integer, Long> endOffsets) {}
 
-    private TestRun(Trial trial) {
-        this.trial = trial;
+    /** @param monitors returns the monitor that the test gets when it asks for a version */
+    TestRun(Function<Enum<?>, Contestant> monitors, Turns.Pace pace) {
+        this.monitors = monitors;
+        turns = new Turns(trial, pace);
+        time = new TestTime(turns);
+        current = this;
+    }
+
+    static boolean isRunning() {
+        return current != null;
     }
 
     static TestRun current() {
         return Objects.requireNonNull(current, "only a test may use this class");
     }
 
-    static boolean isOnThisThread() {
-        var run = current;
-        return run != null && run.thread == Thread.currentThread();
+    Turns turns() {
+        return turns;
     }
 
-    Trial trial() {
-        return trial;
+    TestTime time() {
+        return time;
     }
 
-    static Result of(Method test, Contestant contestant) {
-        try (var trial = new Trial(contestant, PATIENCE)) {
-            current = new TestRun(trial);
-            var failure = current.execute(test);
-            return new Result(trial.told("Your test " + test.getName() + ", with " + contestant.name() + ":"), failure,
-                trial.hasBrokenPromise(), trial.traffic().faults() > 0, trial.hasStartedMonitor());
-        } finally {
-            current = null;
-            Awaitility.reset();
-        }
+    MonitorThread start(Enum<?> version) {
+        started.add(version);
+        return trial.start(monitors.apply(version), trial.settings());
     }
 
-    /** The test gets the same version in every trial: the first that it names. */
-    private Throwable execute(Method test) {
-        Awaitility.setDefaultTimeout(Duration.ofDays(1));
-        Awaitility.setDefaultPollInterval(Duration.ofMillis(1));
-        Awaitility.setDefaultConditionEvaluationListener(this::afterLook);
-        var first = DiscoverySelectors.selectIteration(DiscoverySelectors.selectMethod(test.getDeclaringClass(), test), 0);
-        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(first).build(), this);
+    /** A slow monitor may be stopped before it reaches a rule, so only with a fast one does that fail the test. */
+    Result run(TestSearch.Case test, String heading) {
+        launch(List.of(DiscoverySelectors.selectUniqueId(test.id())), this);
         var unmatched = trial.cluster().finishTest(true);
-        if (failure == null && !hasRun) {
-            return new AssertionError("JUnit skips it");
+        if (failure == null && !unmatched.isEmpty() && turns.pace() == Turns.Pace.FAST) {
+            failure = new AssertionError(unmatched.getFirst());
         }
-        return failure == null && !unmatched.isEmpty() ? new AssertionError(unmatched.get(0)) : failure;
+        return new Result(trial.told(heading), printed.text(), failure, turns.hasBrokenPromise(), trial.traffic().faults() > 0,
+            started, trial.ledger().endOffsets());
+    }
+
+    /** A {@code @Timeout} would depend on the computer's load. */
+    void launch(List<? extends DiscoverySelector> tests, TestExecutionListener listener) {
+        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(tests)
+            .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled").build(), listener);
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        hasRun |= test.isTest();
-        if (failure == null) {
+        if (failure == null && result.getStatus() == TestExecutionResult.Status.FAILED) {
             failure = result.getThrowable().orElse(null);
         }
     }
 
-    private void afterLook(EvaluatedCondition<?> condition) {
-        var wasLastLook = isLastLook;
-        isLastLook = !condition.isSatisfied() && !wasLastLook && !trial.advance();
-        if (wasLastLook && !condition.isSatisfied()) {
-            throw new AssertionError(IN_VAIN);
-        }
-    }
-
-    void sleep() {
-        if (!trial.advance() && ++idleSleeps > MOST_IDLE_SLEEPS) {
-            throw new AssertionError(IN_VAIN);
+    @Override
+    public void close() {
+        try (printed; time) {
+            trial.close();
+        } finally {
+            current = null;
         }
     }
 }

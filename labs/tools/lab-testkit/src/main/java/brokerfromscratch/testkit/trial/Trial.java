@@ -4,43 +4,57 @@ import brokerfromscratch.testkit.faults.LinkedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A new broker, on which one test starts one kind of monitor. */
+/** A new broker, on which one test starts one kind of monitor. The test's thread creates it, and closes it. */
 final class Trial implements AutoCloseable {
+    /** A learner's monitor that does nothing for this long has given up. By then, hours have passed on its clock. */
+    static final Duration PATIENCE_WITH_FIX = Duration.ofSeconds(3);
+    /** Our monitors pause for at most a quarter of this. */
+    static final Duration PATIENCE_WITH_OURS = Duration.ofMillis(500);
     private static final Map<String, String> BROKER = Map.of("group.initial.rebalance.delay.ms", "0",
         "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1");
     /** How much longer the patience is while a client waits for a response. */
     private static final int WHILE_OPEN = 10;
     private static final int WHILE_DELAYED = 100;
-    /** A monitor that retries never rests while a rule goes on refusing it. So the test gets its turn after so many faults. */
-    private static final int FAULTS_IN_A_TURN = 12;
-    private static final int MOST_FAULTS = 150;
+    private static final Duration TO_END = Duration.ofSeconds(1);
 
-    private final Contestant contestant;
-    private final Duration patience;
+    private final boolean isOfFix;
     private final Story story = new Story();
     private final Ledger ledger = new Ledger(story);
-    private final Traffic traffic = new Traffic(ledger, story);
     private final ThreadGroup threads = new ThreadGroup("trial");       // the monitors' and the broker's
     private final Stillness stillness = new Stillness(story, threads);
-    private final List<MonitorThread> monitors = new CopyOnWriteArrayList<>();
-    private final LinkedCluster cluster = CompletableFuture
-        .supplyAsync(() -> LinkedCluster.inThisJvm(1, 0, BROKER), start -> new Thread(threads, start).start()).join();
+    private final TrialClock clock = new TrialClock(this);
+    private final ConsumerCalls consumerCalls = new ConsumerCalls(this);
+    private final Gate gate = new Gate(this);
     private final TrialTopics topics = new TrialTopics(this);
+    private final List<MonitorThread> monitors = new CopyOnWriteArrayList<>();
+    private final Traffic traffic;
+    private final LinkedCluster cluster;
+    private volatile Contestant.Work beforeWork = gate::beforeWork;
     private volatile boolean hasSilentEnd;
-    private volatile boolean hasStalled;
 
-    /** @param patience longer than any pause of this kind of monitor */
-    Trial(Contestant contestant, Duration patience) {
-        this.contestant = contestant;
-        this.patience = patience;
-        cluster.observe(traffic);
-        cluster.observe(new Expulsions(cluster));
+    /** @param isOfFix true for our test with the learner's monitor, and false for the learner's test with ours */
+    Trial(boolean isOfFix) {
+        this.isOfFix = isOfFix;
+        if (isOfFix) {
+            clock.adoptThread();
+        }
+        traffic = new Traffic(story, new Bookkeeper(ledger, isOfFix));
+        cluster = CompletableFuture
+            .supplyAsync(() -> LinkedCluster.inThisJvm(1, 0, BROKER), start -> new Thread(threads, start).start()).join();
+        List.of(gate, traffic, new Expulsions(cluster)).forEach(cluster::observe);
+        clock.start(threads);
+    }
+
+    boolean isOfFix() {
+        return isOfFix;
     }
 
     LinkedCluster cluster() {
@@ -63,12 +77,33 @@ final class Trial implements AutoCloseable {
         return traffic;
     }
 
-    MonitorThread start() {
-        return start(new ClientSettings(cluster.bootstrapServers()));
+    Stillness stillness() {
+        return stillness;
     }
 
-    MonitorThread start(ClientSettings settings) {
-        return start(contestant, settings);
+    TrialClock clock() {
+        return clock;
+    }
+
+    ConsumerCalls consumerCalls() {
+        return consumerCalls;
+    }
+
+    Gate gate() {
+        return gate;
+    }
+
+    Contestant.Work beforeWork() {
+        return beforeWork;
+    }
+
+    /** Lets a situation count the work, delay it, or make it fail. */
+    void beforeWork(Contestant.Work action) {
+        beforeWork = action;
+    }
+
+    ClientSettings settings() {
+        return new ClientSettings(cluster.bootstrapServers());
     }
 
     MonitorThread start(Contestant kind, ClientSettings settings) {
@@ -79,8 +114,8 @@ final class Trial implements AutoCloseable {
         return monitor;
     }
 
-    boolean hasStartedMonitor() {
-        return !monitors.isEmpty();
+    boolean hasRunningMonitor() {
+        return !monitors.stream().allMatch(MonitorThread::hasEnded);
     }
 
     void noteSilentEnd() {
@@ -88,67 +123,46 @@ final class Trial implements AutoCloseable {
         story.tell("monitor", "is still up, but its listener has stopped");
     }
 
-    /** True if a monitor has lost a reading, or has ended or stalled although no dead letter was refused. */
-    boolean hasBrokenPromise() {
-        var hasEnded = hasSilentEnd || hasStalled || monitors.stream().anyMatch(MonitorThread::hasCrashed);
-        var hasEndedWithoutReason = hasEnded && !ledger.hasRefusedDeadLetter();
-        return hasCommittedTooEarly() || hasEndedWithoutReason;
-    }
-
-    private boolean hasCommittedTooEarly() {
-        if (ledger.committedTooEarly().isEmpty()) {
-            return false;
-        }
-        return traffic.faults() > 0 || !ledger.lost().isEmpty();
-    }
-
-    /** Waits until the monitors have done all that they can. */
-    void settle() {
-        var faultsBefore = traffic.faults();
-        while (!isSettled() && traffic.faults() - faultsBefore < FAULTS_IN_A_TURN) {
-            stillness.tick();
-        }
-        hasStalled |= !ledger.uncommitted().isEmpty() && !traffic.hasDelayedRequest() && stillness.hasLasted(patience)
-            && !monitors.stream().allMatch(MonitorThread::hasEnded);
-    }
-
-    private boolean isSettled() {
-        return monitors.stream().allMatch(MonitorThread::hasEnded) || ledger.isClosed() || waitsOnlyForDelayedRequest()
-            || stillness.hasLasted(patience.multipliedBy(traffic.hasOpenRequest() ? WHILE_OPEN : 1));
-    }
-
-    private boolean waitsOnlyForDelayedRequest() {
-        return traffic.hasDelayedRequest() && ledger.uncommitted().isEmpty();
+    boolean hasCrashedMonitor() {
+        return hasSilentEnd || monitors.stream().anyMatch(MonitorThread::hasCrashed);
     }
 
     /** Returns false if the condition is false, and nothing will happen any more. */
     boolean await(BooleanSupplier condition) {
-        return await(condition, patience);
+        return await(condition, isOfFix ? PATIENCE_WITH_FIX : PATIENCE_WITH_OURS);
     }
 
     boolean await(BooleanSupplier condition, Duration longestPause) {
-        var wasOver = false;
         while (!condition.getAsBoolean()) {
-            if (wasOver) {
-                return false;
+            if (traffic.hasDelayedRequest() ? stillness.hasLasted(longestPause.multipliedBy(WHILE_DELAYED))
+                    : isStill(longestPause)) {
+                return condition.getAsBoolean();
             }
-            stillness.tick();
-            wasOver = isOver(longestPause);
+            pause();
         }
         return true;
     }
 
-    /** Waits for the next event, and settles. Returns false if there will be none. */
-    boolean advance() {
-        var before = story.events();
-        var hasAdvanced = await(() -> story.events() != before);
-        settle();
-        return hasAdvanced && traffic.faults() < MOST_FAULTS;
+    /** True if nothing has happened for this long, or for much longer if a client waits for a response. */
+    boolean isStill(Duration time) {
+        return stillness.hasLasted(withOpenRequest(time));
     }
 
-    private boolean isOver(Duration longestPause) {
-        var factor = traffic.hasDelayedRequest() ? WHILE_DELAYED : traffic.hasOpenRequest() ? WHILE_OPEN : 1;
-        return stillness.hasLasted(longestPause.multipliedBy(factor)) || traffic.faults() >= MOST_FAULTS;
+    /** The same, if that time must also have passed since the mark. */
+    boolean isStill(Duration time, Stillness.Mark since) {
+        return isStill(time) && stillness.hasIdled(withOpenRequest(time), since);
+    }
+
+    private Duration withOpenRequest(Duration time) {
+        return traffic.hasOpenRequest() ? time.multipliedBy(WHILE_OPEN) : time;
+    }
+
+    /** Waits for a moment. */
+    static void pause() {
+        LockSupport.parkNanos(Stillness.TICK.toNanos());
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException();
+        }
     }
 
     /** Returns a heading, and the events below it. */
@@ -159,16 +173,17 @@ final class Trial implements AutoCloseable {
             .collect(Collectors.joining("\n"));
     }
 
+    /** A monitor that doesn't end here stays behind, as a daemon. */
     @Override
     public void close() {
         var wasInterrupted = Thread.interrupted();
-        try (cluster; topics) {
+        try (clock; cluster; topics) {
+            gate.open();
             cluster.repair();
-            for (var monitor : monitors) {
-                end(monitor);
-            }
-        } catch (InterruptedException e) {
-            wasInterrupted = true;
+            monitors.forEach(MonitorThread::stop);
+            wasInterrupted |= awaitMonitors();
+            monitors.forEach(MonitorThread::interrupt);
+            wasInterrupted |= awaitMonitors();
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -176,11 +191,14 @@ final class Trial implements AutoCloseable {
         }
     }
 
-    /** A monitor that doesn't end here stays behind, as a daemon. */
-    private static void end(MonitorThread monitor) throws InterruptedException {
-        monitor.stop();
-        monitor.join(Duration.ofSeconds(1));
-        monitor.interrupt();
-        monitor.join(Duration.ofMillis(200));
+    /** Returns whether this thread was interrupted meanwhile. */
+    private boolean awaitMonitors() {
+        var began = stillness.mark();
+        var wasInterrupted = false;
+        while (monitors.stream().anyMatch(MonitorThread::isAlive) && !stillness.hasIdled(TO_END, began)) {
+            LockSupport.parkNanos(Stillness.TICK.toNanos());
+            wasInterrupted |= Thread.interrupted();
+        }
+        return wasInterrupted;
     }
 }

@@ -10,8 +10,12 @@ import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** What {@code @WithCluster} does while {@code lab} judges a test: parameters and fields get the trial's cluster. */
-public class TrialExtension implements BeforeAllCallback, TestInstancePostProcessor, ParameterResolver {
+/**
+ * What {@code @WithCluster} does while {@code lab} judges a test: parameters and fields get the trial's cluster. While it only
+ * looks for tests, {@link TestSearch} keeps them from running.
+ */
+public class TrialExtension extends TestSearch.Interceptor
+        implements BeforeAllCallback, TestInstancePostProcessor, ParameterResolver {
     @Override
     public void beforeAll(ExtensionContext context) throws IllegalAccessException {
         fill(context.getRequiredTestClass(), null);
@@ -27,7 +31,7 @@ public class TrialExtension implements BeforeAllCallback, TestInstancePostProces
         for (var field : ReflectionSupport.findFields(type, each -> each.getType() == TestCluster.class
                 && Modifier.isStatic(each.getModifiers()) == (test == null), HierarchyTraversalMode.TOP_DOWN)) {
             field.setAccessible(true);
-            field.set(test, JudgedCluster.of(TestRun.current().trial()));
+            field.set(test, JudgedCluster.of(TestRun.current().turns()));
         }
     }
 
@@ -38,6 +42,6 @@ public class TrialExtension implements BeforeAllCallback, TestInstancePostProces
 
     @Override
     public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return JudgedCluster.of(TestRun.current().trial());
+        return JudgedCluster.of(TestRun.current().turns());
     }
 }

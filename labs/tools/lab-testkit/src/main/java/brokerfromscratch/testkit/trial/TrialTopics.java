@@ -13,6 +13,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Creates the two topics of a trial, and sends its readings. The test's thread calls it. */
 final class TrialTopics implements AutoCloseable {
+    /** Tells these readings from those that a monitor sends. */
+    static final String CLIENT_ID = "ships";
+
     private final Trial trial;
     private Producer<String, String> producer;          // null until the topics exist
 
@@ -30,7 +33,9 @@ final class TrialTopics implements AutoCloseable {
         }
         trial.cluster().createTopic(READINGS, 2);
         trial.cluster().createTopic(DEAD_LETTERS, 1);
-        producer = new KafkaProducer<>(new ClientSettings(trial.cluster().bootstrapServers()).producer());
+        var settings = new ClientSettings(trial.cluster().bootstrapServers()).producer();
+        settings.put("client.id", CLIENT_ID);
+        producer = new KafkaProducer<>(settings);
     }
 
     void send(int partition, String... readings) throws ExecutionException, InterruptedException {

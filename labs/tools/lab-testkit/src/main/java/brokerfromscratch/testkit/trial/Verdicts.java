@@ -24,11 +24,14 @@ final class Verdicts {
 
     /** @param causeOrNull its lines in the learner's classes become the failure's */
     static CheckFailure failure(String story, String expected, String got, String advice, Throwable causeOrNull) {
-        var changed = changedClasses();
         var failure = new CheckFailure(story, expected, got, advice);
         failure.setStackTrace(Stream.ofNullable(causeOrNull).flatMap(cause -> Stream.of(cause.getStackTrace()))
-            .filter(frame -> changed.contains(frame.getClassName().replaceFirst("\\$.*", ""))).toArray(StackTraceElement[]::new));
+            .filter(Verdicts::isLearners).toArray(StackTraceElement[]::new));
         return failure;
+    }
+
+    static boolean isLearners(StackTraceElement frame) {
+        return changedClasses().contains(frame.getClassName().replaceFirst("\\$.*", ""));
     }
 
     /** Returns an assertion's message, or the name of another exception and of its cause. */
