@@ -9,7 +9,7 @@ steps:
   - number: 1
     title: A deployment kills the other monitors
     kind: core
-    minutes: 18
+    minutes: 30
     file: YourTest.java, Monitor1.java
     hints:
       - level: question
@@ -35,7 +35,7 @@ steps:
   - number: 2
     title: A bad reading is nowhere to be found
     kind: core
-    minutes: 20
+    minutes: 30
     file: YourTest.java, Monitor2.java
     hints:
       - level: question
@@ -59,7 +59,7 @@ steps:
   - number: 3
     title: Good readings are skipped
     kind: core
-    minutes: 20
+    minutes: 25
     file: YourTest.java, Monitor3.java
     hints:
       - level: question

@@ -9,7 +9,7 @@ steps:
   - number: 1
     title: The application is up, but reads nothing
     kind: core
-    minutes: 18
+    minutes: 30
     file: YourSpringTest.java, Listener1.java
     hints:
       - level: question
@@ -33,7 +33,7 @@ steps:
   - number: 2
     title: A bad reading is nowhere to be found
     kind: core
-    minutes: 20
+    minutes: 30
     file: YourSpringTest.java, Listener2.java
     hints:
       - level: question
@@ -57,7 +57,7 @@ steps:
   - number: 3
     title: Good readings are skipped
     kind: core
-    minutes: 20
+    minutes: 25
     file: YourSpringTest.java, Listener3.java
     hints:
       - level: question

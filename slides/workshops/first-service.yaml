@@ -3,7 +3,7 @@ kind: A day for a team's first service
 minutes: 390
 parts:
   - title: Kafka in three pictures
-    slides: [developers demo, common log..replicas, common setup, developers choose-route]
+    slides: [common log..replicas, common setup, developers choose-route]
   - title: Keys and groups
     slides: [common bookmark, 07 idle-consumer, developers ask-member..ask-key, 10 wrong-order]
   - break: 5
@@ -11,7 +11,7 @@ parts:
     slides: [10 title..ask-future, developers ask-retry, 10 retries..step-1, 10 solution-1]
   - break: 10
   - title: Commit, and skip nothing
-    slides: [10 offsets..step-2, 10 solution-2, developers program, 10 totals, 10 moment, developers dead-letter..outbox]
+    slides: [10 offsets..step-2, 10 solution-2, developers program..dead-letter]
   - lunch: 60
   - title: Replicas and retention
     slides: [team one-copy, team all-three..two-of-three, team retention]

@@ -27,7 +27,8 @@ class WorkshopDaysTest {
     private static final Pattern EXERCISE = Pattern.compile("chapter (\\d\\d), \"(.+?)\"");
 
     @ParameterizedTest
-    @ValueSource(strings = {"applications", "first-service", "operations", "scratch", "scratch-2", "scratch-3"})
+    @ValueSource(strings = {"applications", "first-service", "first-service-spring", "operations", "scratch", "scratch-2",
+        "scratch-3"})
     @DisplayName("nobody works for more than 90 minutes without a break")
     void breaks(String day) {
         var minutes = 0;
@@ -38,7 +39,8 @@ class WorkshopDaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"applications", "first-service", "operations", "scratch", "scratch-2", "scratch-3"})
+    @ValueSource(strings = {"applications", "first-service", "first-service-spring", "operations", "scratch", "scratch-2",
+        "scratch-3"})
     @DisplayName("each part begins at a round time, and ends when the next one begins")
     void roundTimes(String day) {
         var workshop = Workshop.read(ROOT, day, new Problems()).orElseThrow();
@@ -62,20 +64,30 @@ class WorkshopDaysTest {
     }
 
     @Test
-    @DisplayName("the day for a first service has the morning of the day for developers")
+    @DisplayName("the day for a first service takes its morning from the day for developers, without the totals of step 3")
     void sharedMorning() {
-        assertThat(morningOf("first-service")).isNotEmpty().isEqualTo(morningOf("applications"));
+        var morning = slidesOf(morningOf("first-service"));
+
+        assertThat(slidesOf(morningOf("applications"))).containsSubsequence(morning);
+        assertThat(morning).map(Deck.Slide::id).contains("step-1", "step-2").doesNotContain("totals");
     }
 
     @Test
-    @DisplayName("its Spring edition differs only in the slides of the failure tests, and takes the same time")
+    @DisplayName("its Spring edition shows the container, the ack modes and the error handler directly after lab 10")
     void springEdition() {
-        var plain = Workshop.read(ROOT, "first-service", new Problems()).orElseThrow();
-        var spring = Workshop.read(ROOT, "first-service-spring", new Problems()).orElseThrow();
+        var morning = morningOf("first-service-spring");
 
-        assertThat(spring.slides()).map(Deck.Slide::id).isEqualTo(plain.slides().stream().map(Deck.Slide::id).toList());
-        assertThat(spring.parts()).map(Workshop.Part::minutes)
-            .isEqualTo(plain.parts().stream().map(Workshop.Part::minutes).toList());
+        assertThat(morning.get(morning.size() - 2).slides()).map(Deck.Slide::id).contains("step-2");
+        assertThat(morning.getLast().slides()).map(Deck.Slide::id).contains("container", "ack-modes", "error-handler");
+        assertThat(morning.getLast().minutes()).isEqualTo(15);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"first-service", "first-service-spring"})
+    @DisplayName("the three bugs get 30, 30 and 25 minutes of work")
+    void bugs(String day) {
+        assertThat(Workshop.read(ROOT, day, new Problems()).orElseThrow().slides())
+            .filteredOn(slide -> slide.id().startsWith("bug-")).map(Deck.Slide::work).containsExactly(30, 30, 25);
     }
 
     @Test
@@ -111,6 +123,10 @@ class WorkshopDaysTest {
     private static List<Workshop.Part> morningOf(String day) {
         return Workshop.read(ROOT, day, new Problems()).orElseThrow().parts().stream()
             .takeWhile(part -> !part.title().equals("Lunch")).toList();
+    }
+
+    private static List<Deck.Slide> slidesOf(List<Workshop.Part> parts) {
+        return parts.stream().flatMap(part -> part.slides().stream()).toList();
     }
 
     private static String[] sectionsOf(String number) throws IOException {

@@ -144,7 +144,7 @@ class WorkshopTest {
             "applications 12", "step-1", "applications 23", "step-1", "operations 13", "", "operations 26", "step-3",
             "operations 27", "", "operations 28", "", "operations 29", ""));
         fewerSteps.putAll(Map.of("first-service 07", "", "first-service 10", "step-1 step-2",
-            "first-service-spring 07", "", "first-service-spring 10", "step-1 step-2"));
+            "first-service-spring 10", "step-1 step-2"));
         var problems = new Problems();
         var page = Files.readString(ROOT.resolve("book/teaching.adoc"));
 
