@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,8 +50,9 @@ final class Merge {
         });
         stubs.forEach(task -> touched.computeIfPresent(task.path(), (path, text) -> task.task().withStubIn(text)));
         var next = PartScanner.partsIn(touched);
-        for (var task : project.tasks().stream().filter(each -> project.position().has(each) || project.method(each).isPresent())
-                .toList()) {
+        Predicate<Piece> isTaskNow = task ->
+            written.contains(task) || project.position().has(task) || project.method(task).isPresent();
+        for (var task : project.tasks().stream().filter(isTaskNow).toList()) {
             project.ours().methodIn(next, task).ifPresent(method -> isWritten.put(method, written.contains(task)));
             project.neededBy(task).stream().filter(any -> !written.contains(task))
                 .forEach(member -> neededNames.addAll(member.part().names()));

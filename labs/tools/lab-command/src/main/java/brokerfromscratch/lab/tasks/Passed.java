@@ -84,7 +84,7 @@ public record Passed(ReaderProject project, Progress progress, OwnBrokerProject 
      * Returns true for a stub, an answer of the learner's, and one that they have removed or renamed. A task without points is
      * theirs only if they got its stub. Otherwise, they have merely edited code that we supplied.
      */
-    private boolean isTheirs(Piece task) {
+    boolean isTheirs(Piece task) {
         return switch (project.state(task)) {
             case OPEN -> true;
             case READERS -> task.task().earnsPoints() || project.given(task) == Given.STUB;

@@ -82,6 +82,9 @@ record StartPlan(StartRequest request, Passed passed, boolean isAtTaskPace, Opti
 
     /** Also decides about an answer that turns up when a renamed method gets its name back. */
     Fate ofTheirAnswer(Piece task) {
+        if (restores() && isAtTaskPace && !passed.isTheirs(task)) {
+            return Fate.MUST_PASS;                  // they have edited it as given code, and may have broken it
+        }
         if (isCurrent(task) || !request.wantsOurAnswers()) {
             return Fate.STAYS;
         }

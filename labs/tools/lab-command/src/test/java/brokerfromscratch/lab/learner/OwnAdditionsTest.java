@@ -86,6 +86,27 @@ class OwnAdditionsTest {
     }
 
     @Test
+    @DisplayName("gets such code back from a restore, if they have broken it")
+    void restored() throws Exception {
+        edit("Frames", "length > MAX_BYTES", "length > 20");
+        TaskRoute.followProject(context);
+
+        course.say(new StartCommand(), "33", "4");
+
+        assertThat(project().files().get("ownbroker/Frames.java")).contains("length > MAX_BYTES");
+    }
+
+    @Test
+    @DisplayName("gets a task although they have added a line to the method that it replaces, and is shown that line")
+    void replacedMethod() throws Exception {
+        course.say(new StartCommand(), "33", "3");
+        edit("ReadRequests", "return readAll(asked);", "System.out.println(asked);\n        return readAll(asked);");
+
+        assertThat(course.say(new StartCommand(), "33", "4")).contains("System.out.println(asked);", "A copy");
+        assertThat(Passed.of(context).pending()).contains(task(33, "fetch-waits"));
+    }
+
+    @Test
     @DisplayName("can name each task in a command, even if a lab has its method's name")
     void names() {
         assertThat(project().tasks()).allSatisfy(task ->
