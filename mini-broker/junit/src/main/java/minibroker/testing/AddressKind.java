@@ -17,7 +17,7 @@ enum AddressKind {
 
     // In a name with two products, such as mqtt.bridge.kafka.servers, the later one counts.
     private static final String OF_OTHER_BROKER = ".*\\b(\\w*mq|mqtt\\w*|amqp|jms|stomp|artemis|rabbit|mosquitto|pulsar|nats"
-        + "|solace|redis|celery|pact\\w*|couchbase) (?!.*kafka).*";
+        + "|solace|redis|celery|pact\\w*|couchbase|zeebe|camunda|pinot|druid) (?!.*kafka).*";
     private static final String OF_TOOL = ".*\\b(zk|zookeeper|connect|rest|ksql\\w*|ui|proxy|exporter|metrics|prometheus|jmx"
         + "|grpc|image|registry|application server|streams host) (?!.*kafka).*";
     private static final String OF_OTHER_REGISTRY = ".*\\b(container|docker|image|oci|helm|maven|npm|eureka|ui|proxy|o?auth"

@@ -80,12 +80,20 @@ final class SpringProperties {
         }
     }
 
-    /** Returns what {@link ProductionGuard} needs. It never calls the supplier of a dynamic property. */
+    /**
+     * Returns what {@link ProductionGuard} needs. It never calls the supplier of a dynamic property. A value that can't be read,
+     * such as one that is encrypted, is null, because the application can't use it either.
+     */
     String written(String name) {
-        return sources().filter(source -> !source.getName().equals(ALL_SPELLINGS) && source.containsProperty(name)).findFirst()
-            .map(source -> isOfTest(source) || source.getName().startsWith(OURS) ? ProductionGuard.SET_BY_TEST
-                : String.valueOf(source.getProperty(name)))
-            .orElseGet(() -> inOtherSpelling(name));
+        try {
+            return sources().filter(source -> !source.getName().equals(ALL_SPELLINGS) && source.containsProperty(name))
+                .findFirst()
+                .map(source -> isOfTest(source) || source.getName().startsWith(OURS) ? ProductionGuard.SET_BY_TEST
+                    : String.valueOf(source.getProperty(name)))
+                .orElseGet(() -> inOtherSpelling(name));
+        } catch (RuntimeException unavailable) {
+            return null;
+        }
     }
 
     private String inOtherSpelling(String name) {
