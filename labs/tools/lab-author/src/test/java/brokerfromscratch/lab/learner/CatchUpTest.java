@@ -6,6 +6,7 @@ import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.project.Pace;
 import brokerfromscratch.lab.project.TaskState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +64,18 @@ class CatchUpTest {
         assertThat(String.join("", computer.project().files().values())).as(said).contains("// is right", "// is current")
             .doesNotContain("// is wrong", "halfWritten");
         assertThat(catchUp(3)).contains("nothing has changed");
+    }
+
+    @Test
+    @DisplayName("supplies a task without points like given code, which a restore repairs")
+    void restored() throws Exception {
+        computer.lab("start validate");
+        var frames = computer.sources().resolve("ownbroker/Frames.java");
+        var given = Files.readString(frames);
+        Files.writeString(frames, given.replace("length > MAX_BYTES", "length > 20"));
+
+        assertThat(computer.lab("start 31 3")).contains("Frames.read, which has replaced yours");
+        assertThat(frames).hasContent(given);
     }
 
     @Test

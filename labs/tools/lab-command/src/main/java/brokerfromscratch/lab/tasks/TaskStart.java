@@ -74,9 +74,7 @@ public final class TaskStart {
             if (!plan.allows(move)) {
                 throw new LabException(text.refusal(move, plan.forcing(typed)));
             }
-            if (request.wantsOurAnswers()) {
-                replaceFailing(move, analysis);
-            }
+            replaceFailing(move, analysis);
             bringBackSavedAnswers(move);
             if (plan.mustCompile() && move.error().isPresent()) {
                 throw new LabException(text.refusalToLeaveError(move.error().get(), request.withOurs() ? null : typed));

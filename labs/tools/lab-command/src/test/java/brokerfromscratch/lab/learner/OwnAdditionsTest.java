@@ -86,17 +86,6 @@ class OwnAdditionsTest {
     }
 
     @Test
-    @DisplayName("gets such code back from a restore, if they have broken it")
-    void restored() throws Exception {
-        edit("Frames", "length > MAX_BYTES", "length > 20");
-        TaskRoute.followProject(context);
-
-        course.say(new StartCommand(), "33", "4");
-
-        assertThat(project().files().get("ownbroker/Frames.java")).contains("length > MAX_BYTES");
-    }
-
-    @Test
     @DisplayName("gets a task although they have added a line to the method that it replaces, and is shown that line")
     void replacedMethod() throws Exception {
         course.say(new StartCommand(), "33", "3");
