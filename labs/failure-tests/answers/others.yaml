@@ -183,6 +183,17 @@
         monitor.runUntil(() -> topics.committed("monitors", 0) == 1);
         assertThat(topics.read("readings-dlt")).contains("c1=sensor error");
     }
+- seen: sleeps in a loop until the dead letter is there
+  step: 2
+  tier: release
+  test: |
+    topics.send(0, "c1=sensor error");
+    cluster.next("Produce").failWith("TOPIC_AUTHORIZATION_FAILED");
+    try (var monitor = new RunningMonitor(version, cluster)) {
+        while (!monitor.hasCrashed() && topics.read("readings-dlt").isEmpty()) {
+            Thread.sleep(100);
+        }
+    }
 - seen: waits for the readings themselves
   step: 3
   test: |

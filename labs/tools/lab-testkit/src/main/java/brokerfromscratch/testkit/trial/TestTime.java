@@ -15,8 +15,11 @@ final class TestTime implements AutoCloseable {
         .map("org/awaitility/core/ConditionFactory."::concat).collect(Collectors.toSet());
     private static final Duration FOREVER = Duration.ofDays(1);
     private static final Duration POLL = Duration.ofMillis(1);
-    /** A test that sleeps so often while nothing can happen is in an endless loop. */
-    private static final int MOST_IDLE_SLEEPS = 100_000;
+    /** A test that sleeps so long while nothing can happen is in an endless loop. */
+    private static final Duration MOST_IDLE_TIME = JudgedTopics.TIMEOUT;
+    /** A sleep counts as at least the first and at most the second, so that it takes a loop to reach that time. */
+    private static final long SHORTEST_IDLE_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long LONGEST_IDLE_NANOS = Duration.ofMillis(300).toNanos();
     private static final int MOST_LOOKS_IN_VAIN = 20;
     private static final String IN_VAIN = "it waits for something that never happens";
 
@@ -24,7 +27,7 @@ final class TestTime implements AutoCloseable {
     private volatile long skippedNanos;
     private volatile boolean isImpatient;
     private volatile int looksInVain;
-    private int idleSleeps;
+    private long idleNanos;
 
     TestTime(Turns turns) {
         this.turns = turns;
@@ -61,7 +64,10 @@ final class TestTime implements AutoCloseable {
 
     private synchronized void sleep(long nanos) {
         var began = System.nanoTime();
-        if (!turns.sleep(Duration.ofNanos(nanos)) && ++idleSleeps > MOST_IDLE_SLEEPS) {
+        if (!turns.sleep(Duration.ofNanos(nanos))) {
+            idleNanos += Math.clamp(nanos, SHORTEST_IDLE_NANOS, LONGEST_IDLE_NANOS);
+        }
+        if (idleNanos > MOST_IDLE_TIME.toNanos()) {
             throw new AssertionError(IN_VAIN);
         }
         skippedNanos += Math.min(nanos, FOREVER.toNanos()) - (System.nanoTime() - began);

@@ -87,7 +87,7 @@ final class Turns {
         }
         for (untilStep = untilStep.minus(time); !untilStep.isPositive(); untilStep = untilStep.plus(STEP)) {
             if (!advance()) {
-                untilStep = STEP;
+                untilStep = Duration.ZERO;
                 return false;
             }
         }
