@@ -239,6 +239,18 @@
     - replace: deadLetters.add(e);
       with: for (var i = 0; i < 3; i++) { try { deadLetters.add(e); break; } catch (ExecutionException again) { } }
   message: c2=sensor error is committed without that
+- seen: polls between its attempts, and gives a dead letter up after twenty
+  step: 2
+  tier: release
+  edits:
+    - {replace: "deadLetters.add(e);", with: "background.submit(() -> { deadLetters.add(e); return null; }).get();"}
+    - replace: deadLetters.add(record, e);
+      with: |
+        class Refusals { static int count; }
+        try { deadLetters.add(record, e); } catch (ExecutionException again) {
+            if (++Refusals.count % 20 != 0) { consumer.seek(partition, record.offset()); return; }
+        }
+  message: broken=-17 is committed without that
 - seen: crashes at each bad reading
   step: 2
   edits: [{replace: "deadLetters.add(e);", with: "if (e != null) { throw e; }"}]

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class Outage implements AutoCloseable {
     /** A monitor that retries without polling is quick, so it gets more failures than the others. */
     private static final int MOST_FAILURES = 101;
+    private static final int FAILURES_WITH_POLLS = 31;
     private static final Duration OF_HANG = Duration.ofSeconds(1);
 
     private final Trial trial;
@@ -57,8 +58,11 @@ final class Outage implements AutoCloseable {
     }
 
     synchronized boolean hasLastedLongEnough() {
-        return hasHung() ? trial.stillness().hasIdled(OF_HANG, hangsSince) : failures >= MOST_FAILURES
-            || failures >= Situation.MANY && trial.consumerCalls().polls() - pollsAtFirstFailure >= Situation.MANY - 1;
+        if (hasHung()) {
+            return trial.stillness().hasIdled(OF_HANG, hangsSince);
+        }
+        var isPolling = trial.consumerCalls().polls() - pollsAtFirstFailure >= FAILURES_WITH_POLLS - 1;
+        return failures >= (isPolling ? FAILURES_WITH_POLLS : MOST_FAILURES);
     }
 
     @Override

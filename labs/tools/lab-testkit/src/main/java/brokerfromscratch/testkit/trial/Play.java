@@ -122,7 +122,7 @@ final class Play {
                 place.setStackTrace(stack);
                 throw Verdicts.failure(trial.told(heading), "a monitor that lab can follow", "lab can't shorten this wait",
                     "Your fix may be right, but lab can't tell what it does when this time is over. Wait with Thread.sleep, or "
-                        + "with the get of a Future.", place);
+                        + "with the get of a Future. Closing an executor waits, too, so keep yours in a field.", place);
             });
     }
 

@@ -146,7 +146,12 @@ public record TestJudge(Enum<?> version, Contestant shipped, List<Contestant> co
     }
 
     private static String whyUnfair(Result result) {
-        if (String.valueOf(result.failure().getMessage()).matches("(?s).*(have come for the rule|never matched).*")) {
+        var message = String.valueOf(result.failure().getMessage());
+        if (message.matches("(?s).*have come for the rule.*\\([1-9]\\d* of \\d+ so far.*")) {
+            return "fault.await() waits for all of the rule's requests, and a monitor need not send that many. To wait for the "
+                + "first one: Topics.eventually().until(() -> fault.hits() > 0);";
+        }
+        if (message.matches("(?s).*(have come for the rule|never matched).*")) {
             return "A rule can only hit a request that comes after it. Here, a monitor does all that it can before your next "
                 + "line runs, so create the rule before the start or the reading that leads to its request.";
         }
