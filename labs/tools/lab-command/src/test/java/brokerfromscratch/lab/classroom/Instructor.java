@@ -37,7 +37,8 @@ import picocli.CommandLine;
 public record Instructor(Path folder) {
     static final Repository REPOSITORY = new Repository(Path.of("../../..").toAbsolutePath().normalize());
     static final List<OwnBrokerLab> LABS = Course.of(REPOSITORY).ownBrokerLabs().subList(0, RandomTerm.WEEKS);
-    static final List<TaskResult> TASKS = LABS.get(0).pieces().tasks().stream().filter(task -> task.lab() <= 33)
+    static final List<TaskResult> TASKS = LABS.get(0).pieces().tasks().stream()
+        .filter(task -> task.lab() <= 33 && task.task().earnsPoints())
         .map(task -> new TaskResult(task.id(), task.step(), Verdict.titleOf(task), State.OPEN, "")).toList();
 
     private static final String SOURCE = "ownbroker/Main.java";

@@ -372,7 +372,7 @@ class RouteTest {
     private void assertEndOfExam() {
         var lines = FinaleAdvice.afterExam(LearnerContext.at(learner.repository(), Terminal.into(System.out)), true);
 
-        assertThat(String.join(" ", lines)).contains("with Kafka", "lab book 38").containsOnlyOnce("--publish")
+        assertThat(String.join(" ", lines)).contains("with Kafka", "lab book own-broker-compared").containsOnlyOnce("--publish")
             .containsIgnoringWhitespaces("repeats the checks");
     }
 
