@@ -81,7 +81,7 @@ class CatchUpTest {
     @Test
     @DisplayName("can't be mistaken for a lab, and lists the tasks after a typo")
     void names() throws Exception {
-        assertThat(Computer.OURS.tasks()).allMatch(task -> computer.context().course().find(task.task().method()).isEmpty());
+        assertThat(Computer.OURS.tasks()).allMatch(task -> computer.context().course().find(task.task().typed()).isEmpty());
         assertThat(computer.lab("start onAcepted")).startsWith("lab: ").contains("Replication.onAccepted");
     }
 

@@ -50,10 +50,21 @@ class ChallengesTest {
         computer.close();
     }
 
-    @ParameterizedTest(name = "lab {0}")
-    @ValueSource(ints = {31, 32, 33, 34, 35, 36, 37, 38})
+    @Test
     @DisplayName("fails before its answer and with the tempting one, passes with the printed one, and saves nothing")
-    void judged(int lab) throws Exception {
+    void judged() throws Exception {
+        assertJudged(34);
+    }
+
+    @ParameterizedTest(name = "lab {0}")
+    @Tag("release")
+    @ValueSource(ints = {31, 32, 33, 35, 36, 37, 38})
+    @DisplayName("does so in the other chapters, too")
+    void otherChapters(int lab) throws Exception {
+        assertJudged(lab);
+    }
+
+    private void assertJudged(int lab) throws Exception {
         var program = Computer.OURS.programAfter(lab + 1, 0);
         Folders.fill(computer.sources(), program);
         assertThat(verdict(lab, 1)).contains("FAILED", "isn't solved yet");
