@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.main;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.brokers.machine.Checkout;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,10 +175,24 @@ class OwnBrokerCommandsTest {
     }
 
     @Test
-    @DisplayName("lab run and JShell name an open stub in one line, with the way to run our broker")
-    void openStub() throws IOException {
-        Folders.fill(sources, OURS.withBodies(task -> task.name().equals("intact-entries") ? task.task().stub()
+    @DisplayName("lab run fills an open task with our answer, in a copy, and names it")
+    void openTask() throws IOException {
+        fillWithAnswerToFindEntries(stub -> stub);
+
+        start("run 33 --port 0", LISTENS, "Our answers stand in", "findEntries");
+
+        assertThat(sources.resolve("ownbroker/Journal.java")).content(UTF_8).contains("Your turn: findEntries");
+    }
+
+    private void fillWithAnswerToFindEntries(UnaryOperator<List<String>> fromStub) throws IOException {
+        Folders.fill(sources, OURS.withBodies(task -> task.name().equals("intact-entries") ? fromStub.apply(task.task().stub())
             : task.task().body()).programAfter(33, 2));
+    }
+
+    @Test
+    @DisplayName("lab run and JShell keep an answer that is begun, and name it in one line, with the way to run our broker")
+    void begunTask() throws IOException {
+        fillWithAnswerToFindEntries(stub -> Stream.concat(Stream.of("var position = 0L;"), stub.stream()).toList());
 
         assertThat(lab(1, "run 33 --port 0")).contains("stopped at findEntries", "lab run 33 --finished")
             .doesNotContain("at ownbroker.");
