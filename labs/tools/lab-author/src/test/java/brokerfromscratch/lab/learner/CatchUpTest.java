@@ -75,7 +75,7 @@ class CatchUpTest {
         Files.writeString(frames, given.replace("length > MAX_BYTES", "length > 20"));
 
         assertThat(computer.lab("start 31 3")).contains("Frames.read, which has replaced yours");
-        assertThat(frames).hasContent(given);
+        assertThat(Files.readString(frames)).isEqualTo(given);
     }
 
     @Test
