@@ -15,7 +15,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class ClusterFields {
     private static final Set<Use> USES = new HashSet<>();           // guarded by this class
 
-    /** A running class needs its cluster in a static field. JUnit closes this with the class, as it does a ClassCluster. */
+    /** Notes that a test class is using this static field for its cluster. JUnit closes it when the class has finished. */
     @SuppressWarnings("deprecation")
     record Use(Field field, Class<?> testClass) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
         @Override

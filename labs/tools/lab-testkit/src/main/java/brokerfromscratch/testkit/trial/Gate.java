@@ -73,8 +73,12 @@ final class Gate implements Observer {
 
     /** True if a commit is next, but another thread of the monitor may still bring a step that should go before it. */
     boolean expectsEarlierStep() {
-        return next().equals(Optional.of(COMMIT))
-            && (!failing.isEmpty() || !deadLetters.isEmpty() || !hasSeenDeadLetter && trial.ledger().hasBadReading());
+        return next().equals(Optional.of(COMMIT)) && (!failing.isEmpty() || expectsDeadLetter());
+    }
+
+    private boolean expectsDeadLetter() {
+        var isFirstStillToCome = !hasSeenDeadLetter && trial.ledger().hasBadReading();
+        return !deadLetters.isEmpty() || isFirstStillToCome;
     }
 
     void beforeWork(String container, int celsius) {

@@ -173,7 +173,7 @@ final class Trial implements AutoCloseable {
             .collect(Collectors.joining("\n"));
     }
 
-    /** A monitor that doesn't end here stays behind, as a daemon. */
+    /** If a monitor doesn't stop, we leave it running. Its thread is a daemon, so the JVM can still exit. */
     @Override
     public void close() {
         var wasInterrupted = Thread.interrupted();
