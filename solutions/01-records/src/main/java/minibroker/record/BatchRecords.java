@@ -19,8 +19,8 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
  * iterator was read and keeps only a few records in memory. {@link #find} needs even less, because it skips keys and
  * values.
  *
- * <p>{@link RecordReader} decodes all records. Compressed ones are first decompressed by kafka-clients, because the formats of
- * gzip, snappy, lz4 and zstd are not a subject of this course.
+ * <p>{@link RecordReader} decodes complete records, and kafka-clients decodes the summaries that {@link #find} returns. That
+ * library also decompresses, because the formats of gzip, snappy, lz4 and zstd are not a subject of this course.
  */
 public final class BatchRecords {
     private static final int PIECE_BYTES = 16 << 10;

@@ -35,7 +35,7 @@ public final class LogReader {
     /** Receives the batches in order, including control batches and batches without records. */
     @FunctionalInterface
     public interface BatchVisitor {
-        /** @param records each one is decoded when the iteration reaches it */
+        /** @param records can be iterated once, during this call; each one is decoded when the iteration reaches it */
         void visit(BatchHeader header, Iterable<Record> records) throws IOException;
     }
 
@@ -99,7 +99,9 @@ public final class LogReader {
                 // Searching for no record decompresses all of them, and throws if that would block the loop.
                 BatchRecords.find(bytes, position, _ -> false);
             }
-            visitor.visit(header, () -> BatchRecords.open(bytes, position, MAX_RECORD_BYTES).iterator());
+            try (var records = BatchRecords.open(bytes, position, MAX_RECORD_BYTES)) {
+                visitor.visit(header, records);
+            }
         } catch (MalformedBatchException e) {
             throw new IOException("%s cannot be read at offset %d: %s".formatted(log, nextOffset, e.getMessage()), e);
         }
