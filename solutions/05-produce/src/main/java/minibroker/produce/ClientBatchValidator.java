@@ -110,8 +110,10 @@ final class ClientBatchValidator {
                 return invalid("its records are invalid: " + e.getMessage());
             }
             if (settings.compacted() || settings.timestampBeforeMaxMs() != Long.MAX_VALUE) {
-                return unlessBroken(AppendOutcome.of(e.isTooLarge() ? Errors.INVALID_RECORD : Errors.UNKNOWN_SERVER_ERROR,
-                        "this topic has a rule for each record, but " + e.getMessage()));
+                var reason = "this topic has a rule for each record, but " + e.getMessage();
+                return unlessBroken(e.isTooLarge()
+                        ? AppendOutcome.of(Errors.INVALID_RECORD, reason + "; lower the producer's batch.size")
+                        : AppendOutcome.of(Errors.UNKNOWN_SERVER_ERROR, reason));
             }
             largestTimestampMs = Math.max(largestTimestampMs, header.maxTimestamp());      // we trust the unread records
         } catch (RuntimeException e) {                                  // invalid lengths cause exceptions of many kinds

@@ -63,7 +63,8 @@ class CompressedBatchesTest {
         assertThat(errorOf(batch)).isEqualTo(Errors.NONE);
         assertThat(BatchHeader.read(batch, 0).maxTimestamp()).as("that of an unread record").isEqualTo(NOW + 64);
         for (var rule : List.of(Map.of("cleanup.policy", "compact"), Map.of("message.timestamp.before.max.ms", "1000"))) {
-            assertThat(refusal(batch, rule).orElseThrow().toString()).contains("INVALID_RECORD", "limit of 67108864 bytes");
+            assertThat(refusal(batch, rule).orElseThrow().toString())
+                    .contains("INVALID_RECORD", "limit of 67108864 bytes", "batch.size");
         }
     }
 
