@@ -67,21 +67,21 @@ public record ProvenCoordinatorHandler(LeadershipProof proof, OffsetCoordinator 
     }
 
     private Responder proven(ApiContext context, AbstractRequest request, Responder reply) {
-        var endedBefore = proof.ended();
+        var arrival = proof.now();
         return new WatchedResponder(reply, (response, send) -> {
             if (response == null || !needsProof(request, response)) {
                 send.run();
                 return;
             }
             Consumer<Errors> answer = reply.guarded(error -> {
-                if (error == Errors.NONE && proof.ended() == endedBefore) {
+                if (error == Errors.NONE && arrival.endedSince().isEmpty()) {
                     send.run();
                 } else {
                     reply.reply(request.getErrorResponse(0, Errors.NOT_COORDINATOR.exception()));
                 }
             });
-            proof.prove(endedBefore, reply.guarded(error -> {
-                if (error == Errors.REQUEST_TIMED_OUT) {
+            proof.awaitCurrent(reply.guarded(error -> {
+                if (error == Errors.REQUEST_TIMED_OUT && arrival.endedSince().isEmpty()) {
                     proveByWriting(oneGroupOfEachLog(context, request), reply, answer);
                 } else {
                     answer.accept(error);

@@ -7,6 +7,7 @@ import static org.apache.kafka.common.protocol.ApiKeys.OFFSET_FOR_LEADER_EPOCH;
 import static org.apache.kafka.common.protocol.ApiKeys.PRODUCE;
 import static org.apache.kafka.common.requests.ListOffsetsRequest.CONSUMER_REPLICA_ID;
 import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIMESTAMP;
+import static org.apache.kafka.common.requests.ListOffsetsResponse.UNKNOWN_OFFSET;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,13 +36,13 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
 /**
@@ -50,13 +51,16 @@ import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
  * producer would then store a record twice, and the consumer would go back. The end of a compacted topic needs the proof, too,
  * because readers such as Kafka Streams rebuild their state up to it. Other ends don't, so consumers start without a majority.
  *
- * <p>Without the proof, those partitions get NOT_LEADER_OR_FOLLOWER, and the client retries. Other responses don't wait. Kafka
+ * <p>A partition without the proof gets NOT_LEADER_OR_FOLLOWER, and the client retries. Other responses don't wait. Kafka
  * relies on the leader epoch that a client remembers, but a client forgets it when it bootstraps again. Loop thread only.
  */
 public record ProvenLeaderHandler(LeadershipProof proof, Supplier<MetadataImage> image, Partitions partitions, ApiHandler next)
         implements ApiHandler {
 
     private static final short RETRY = Errors.NOT_LEADER_OR_FOLLOWER.code();
+
+    /** One partition's answer that needs the proof. {@code withdrawal} replaces it by the retriable error. */
+    private record Claim(TopicPartition partition, Runnable withdrawal) {}
 
     /** Wraps the handlers whose answers depend on a partition's log. */
     public static void wrapAll(RequestTable table, LeadershipProof proof, Supplier<MetadataImage> image, Partitions partitions) {
@@ -72,47 +76,47 @@ public record ProvenLeaderHandler(LeadershipProof proof, Supplier<MetadataImage>
     }
 
     private Responder proven(AbstractRequest request, Responder reply) {
-        var endedBefore = proof.ended();
+        var arrival = proof.now();
         return new WatchedResponder(reply, (response, send) -> {
-            var withdrawals = response == null ? List.<Runnable>of() : withdrawals(request, response);
-            if (withdrawals.isEmpty()) {
+            var claims = response == null ? List.<Claim>of() : claims(request, response);
+            if (claims.isEmpty()) {
                 send.run();
                 return;
             }
-            proof.prove(endedBefore, reply.guarded(error -> {
-                if (error != Errors.NONE) {
-                    withdrawals.forEach(Runnable::run);
-                }
+            proof.awaitCurrent(reply.guarded(error -> {
+                var ended = arrival.endedSince();
+                claims.stream().filter(claim -> error != Errors.NONE || ended.contains(claim.partition()))
+                        .forEach(claim -> claim.withdrawal().run());
                 send.run();
             }));
         });
     }
 
-    /** Returns an action for each answer that needs a proof. It replaces that answer by the retriable error. */
-    private List<Runnable> withdrawals(AbstractRequest request, AbstractResponse response) {
-        var actions = new ArrayList<Runnable>();
+    private List<Claim> claims(AbstractRequest request, AbstractResponse response) {
+        var claims = new ArrayList<Claim>();
         switch (response.data()) {
             case ProduceResponseData data ->
-                    data.responses().forEach(topic -> topic.partitionResponses().forEach(each -> check(each, actions)));
-            case FetchResponseData data -> check((FetchRequest) request, data, actions);
-            case ListOffsetsResponseData data -> check((ListOffsetsRequest) request, data, actions);
+                    data.responses().forEach(topic -> topic.partitionResponses().forEach(each -> check(topic, each, claims)));
+            case FetchResponseData data -> check((FetchRequest) request, data, claims);
+            case ListOffsetsResponseData data -> check((ListOffsetsRequest) request, data, claims);
             case OffsetForLeaderEpochResponseData data ->
-                    data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
+                    data.topics().forEach(topic -> topic.partitions().forEach(each -> check(topic.topic(), each, claims)));
             case DeleteRecordsResponseData data ->
-                    data.topics().forEach(topic -> topic.partitions().forEach(each -> check(each, actions)));
+                    data.topics().forEach(topic -> topic.partitions().forEach(each -> check(topic.name(), each, claims)));
             default -> throw new IllegalStateException("broken invariant: no rule for " + response.apiKey());
         }
-        return actions;
+        return claims;
     }
 
-    private void check(FetchRequest request, FetchResponseData response, List<Runnable> actions) {
+    private void check(FetchRequest request, FetchResponseData response, List<Claim> claims) {
         Set<TopicIdPartition> beforeStart = null;                  // few responses need it
         for (var topic : response.responses()) {
             for (var answer : topic.partitions()) {
                 if (isVerdict(answer.errorCode()) || FetchResponse.isDivergingEpoch(answer)) {
                     beforeStart = beforeStart == null ? onlyBeforeStart(request) : beforeStart;
                     if (find(topic.topicId(), topic.topic(), answer.partitionIndex()).filter(beforeStart::contains).isEmpty()) {
-                        actions.add(() -> answer.setErrorCode(RETRY).setDivergingEpoch(new FetchResponseData.EpochEndOffset()));
+                        claims.add(new Claim(named(topic.topicId(), topic.topic(), answer.partitionIndex()),
+                                () -> answer.setErrorCode(RETRY).setDivergingEpoch(new FetchResponseData.EpochEndOffset())));
                     }
                 }
             }
@@ -131,43 +135,54 @@ public record ProvenLeaderHandler(LeadershipProof proof, Supplier<MetadataImage>
     }
 
     /** Nobody rebuilds a state from an internal topic in this way, and tools list those topics, too. */
-    private void check(ListOffsetsRequest request, ListOffsetsResponseData response, List<Runnable> actions) {
+    private void check(ListOffsetsRequest request, ListOffsetsResponseData response, List<Claim> claims) {
         var compactedEnds = request.topics().stream()
                 .filter(topic -> request.replicaId() == CONSUMER_REPLICA_ID && !Topic.isInternal(topic.name()))
                 .flatMap(topic -> topic.partitions().stream().filter(asked -> asked.timestamp() == LATEST_TIMESTAMP)
                         .flatMap(asked -> image.get().partition(topic.name(), asked.partitionIndex()).stream()))
                 .filter(partition -> logOf(partition).filter(log -> log.settings().compacted()).isPresent())
                 .map(TopicIdPartition::topicPartition).collect(Collectors.toCollection(LinkedHashSet::new));
-        response.topics().forEach(topic -> topic.partitions().stream()
-                .filter(answer -> compactedEnds.contains(new TopicPartition(topic.name(), answer.partitionIndex())))
-                .forEach(answer -> actions.add(() -> answer.setErrorCode(RETRY).setOffset(ListOffsetsResponse.UNKNOWN_OFFSET))));
+        for (var topic : response.topics()) {
+            for (var answer : topic.partitions()) {
+                var partition = new TopicPartition(topic.name(), answer.partitionIndex());
+                if (compactedEnds.contains(partition)) {
+                    claims.add(new Claim(partition, () -> answer.setErrorCode(RETRY).setOffset(UNKNOWN_OFFSET)));
+                }
+            }
+        }
     }
 
     private Optional<TopicIdPartition> find(Uuid topicId, String topic, int partition) {
         return image.get().partition(topicId, partition).or(() -> image.get().partition(topic, partition));
     }
 
+    /** Newer responses have only a topic's id. If the image lacks it, the topic is deleted, so no successor knows better. */
+    private TopicPartition named(Uuid topicId, String topic, int partition) {
+        return find(topicId, topic, partition).map(TopicIdPartition::topicPartition).orElse(new TopicPartition(topic, partition));
+    }
+
     private Optional<PartitionLog> logOf(TopicIdPartition partition) {
         return partitions.find(partition).map(Partitions.Hosted::log);
     }
 
-    private static void check(ProduceResponseData.PartitionProduceResponse answer, List<Runnable> actions) {
+    private void check(TopicProduceResponse topic, ProduceResponseData.PartitionProduceResponse answer, List<Claim> claims) {
         if (isVerdict(answer.errorCode())) {
-            actions.add(() -> answer.setErrorCode(RETRY).setErrorMessage(null).setRecordErrors(List.of()));
+            claims.add(new Claim(named(topic.topicId(), topic.name(), answer.index()),
+                    () -> answer.setErrorCode(RETRY).setErrorMessage(null).setRecordErrors(List.of())));
         }
     }
 
     /** A replaced leader knows where its own and earlier epochs end, but it has no end for its successor's. */
-    private static void check(OffsetForLeaderEpochResponseData.EpochEndOffset answer, List<Runnable> actions) {
+    private static void check(String topic, OffsetForLeaderEpochResponseData.EpochEndOffset answer, List<Claim> claims) {
         if (answer.errorCode() == Errors.NONE.code()
                 && answer.endOffset() == OffsetsForLeaderEpochResponse.UNDEFINED_EPOCH_OFFSET) {
-            actions.add(() -> answer.setErrorCode(RETRY));
+            claims.add(new Claim(new TopicPartition(topic, answer.partition()), () -> answer.setErrorCode(RETRY)));
         }
     }
 
-    private static void check(DeleteRecordsResponseData.DeleteRecordsPartitionResult answer, List<Runnable> actions) {
+    private static void check(String topic, DeleteRecordsResponseData.DeleteRecordsPartitionResult answer, List<Claim> claims) {
         if (isVerdict(answer.errorCode())) {
-            actions.add(() -> answer.setErrorCode(RETRY));
+            claims.add(new Claim(new TopicPartition(topic, answer.partitionIndex()), () -> answer.setErrorCode(RETRY)));
         }
     }
 

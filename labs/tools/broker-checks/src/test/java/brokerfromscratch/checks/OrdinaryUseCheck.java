@@ -2,9 +2,12 @@ package brokerfromscratch.checks;
 
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+import static org.apache.kafka.common.config.ConfigResource.Type.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.ClusterPlan;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import brokerfromscratch.testkit.zookeeper.TemporaryZooKeeper;
@@ -20,12 +23,17 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -34,6 +42,7 @@ import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -45,7 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the largest ordinary uses in the table of limits in FAULTS.md with stock clients. All but one share a broker. */
+/** Runs the largest ordinary uses in the table of limits in FAULTS.md with stock clients. All but two share a broker. */
 @DisplayName("A broker with 256 MB of heap neither refuses nor warns of")
 @Tag("release")
 class OrdinaryUseCheck {
@@ -208,8 +217,7 @@ class OrdinaryUseCheck {
     @Test
     @DisplayName("four share groups on 1,000 partitions")
     void shareGroups() {
-        var workers = names(4).map(group -> new KafkaShareConsumer<>(settings("group.id=jobs-" + group),
-                new ByteArrayDeserializer(), new ByteArrayDeserializer())).toList();
+        var workers = names(4).map(group -> worker("group.id=jobs-" + group)).toList();
         workers.forEach(worker -> worker.subscribe(List.of("wide")));
 
         for (var worker : workers) {
@@ -228,6 +236,60 @@ class OrdinaryUseCheck {
             });
         }
         workers.forEach(KafkaShareConsumer::close);
+    }
+
+    /** Each of the 600 last deliveries takes a poll of its own. */
+    @Test
+    @DisplayName("a share group that catches up in few polls after an outage, in which 6,000 jobs have failed three times")
+    void outage() throws Exception {
+        var fromStart = new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(GROUP, "after-outage"), List.of(fromStart))).all().get();
+        admin.createTopics(List.of(new NewTopic("jobs", 6, (short) 1))).all().get();
+        send(6_000, index -> new ProducerRecord<>("jobs", index % 6, null, new byte[100]));
+        var stillFailing = new Random(1).ints(0, 6_000).distinct().limit(600).boxed().collect(toSet());
+        var done = new HashSet<Integer>();
+        var polls = new AtomicInteger();
+
+        try (var worker = worker("group.id=after-outage", "share.acknowledgement.mode=explicit")) {
+            worker.subscribe(List.of("jobs"));
+            await().atMost(PATIENCE).pollInterval(Duration.ZERO).pollInSameThread().until(() -> {
+                var jobs = worker.poll(Duration.ofSeconds(1));
+                polls.addAndGet(jobs.isEmpty() ? 0 : 1);
+                for (var job : jobs) {
+                    var number = (int) job.offset() * 6 + job.partition();
+                    var succeeds = job.deliveryCount().orElseThrow() > (stillFailing.contains(number) ? 4 : 3);
+                    worker.acknowledge(job, succeeds ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
+                    if (succeeds) {
+                        done.add(number);
+                    }
+                }
+                return done.size() == 6_000;
+            });
+        }
+
+        assertThat(polls).hasValueLessThan(900);
+    }
+
+    /** The monitor doesn't retry, like librdkafka's call for a partition's watermarks. */
+    @Test
+    @DisplayName("a lag monitor that asks three nodes for a compacted topic's ends, while 40 other topics come and go")
+    void lagMonitor() throws Exception {
+        try (var cluster = ClusterPlan.threads(3).start();
+                var operator = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+                var monitor = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers(), "retries", 0));
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var table = new NewTopic("table", 3, (short) 3).configs(Map.of("cleanup.policy", "compact"));
+            operator.createTopics(List.of(table)).all().get();
+            var ends = IntStream.range(0, 3).boxed()
+                    .collect(toMap(index -> new TopicPartition("table", index), _ -> OffsetSpec.latest()));
+            await().atMost(PATIENCE).ignoreExceptions().until(() -> monitor.listOffsets(ends).all().get().size() == 3);
+
+            var others = threads.submit(() -> names(40).forEach(name -> createAndDelete(operator, name)));
+            while (!others.isDone()) {
+                assertThat(monitor.listOffsets(ends).all()).succeedsWithin(PATIENCE);
+            }
+            assertThat(others).succeedsWithin(Duration.ZERO);
+        }
     }
 
     /** These consumers do their I/O only in {@code poll}, so each has begun its login before the first one can finish. */
@@ -268,6 +330,11 @@ class OrdinaryUseCheck {
         }
     }
 
+    private static void createAndDelete(Admin operator, String topic) {
+        assertThat(operator.createTopics(List.of(new NewTopic(topic, 3, (short) 3))).all()).succeedsWithin(PATIENCE);
+        assertThat(operator.deleteTopics(List.of(topic)).all()).succeedsWithin(PATIENCE);
+    }
+
     private static Stream<String> warningsOf(SmallBroker running) throws IOException {
         return running.words().lines().filter(line -> line.matches(".*\\b(WARN|ERROR)\\b.*"));
     }
@@ -282,6 +349,10 @@ class OrdinaryUseCheck {
 
     private static KafkaConsumer<byte[], byte[]> consumer(String... settings) {
         return new KafkaConsumer<>(settings(settings), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    private static KafkaShareConsumer<byte[], byte[]> worker(String... settings) {
+        return new KafkaShareConsumer<>(settings(settings), new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     private static Map<String, Object> settings(String... lines) {
