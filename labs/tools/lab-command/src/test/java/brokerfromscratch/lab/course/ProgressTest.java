@@ -72,6 +72,18 @@ class ProgressTest {
     }
 
     @Test
+    @DisplayName("remembers which filled-in steps have a comment in the sources, and that it has been converted")
+    void filledIn() throws IOException {
+        var file = Files.createDirectories(root.resolve(".lab")).resolve("progress.json");
+        Files.copy(Path.of("src/test/resources/progress/release-27-filled-in.json"), file);
+        progress.hintsShown("32", 1, 1);
+
+        assertThat(progress.lab("02").givenSteps()).containsExactly(1, 2, 3);
+        assertThat(progress.lab("02").givenWithoutComment()).containsExactly(1);
+        assertThat(progress.read().convertedFor).isEqualTo(27);
+    }
+
+    @Test
     @DisplayName("remembers in which lab our files were taken, until that lab is reset; other labs do not have the field")
     void taken() throws IOException {
         var file = Files.createDirectories(root.resolve(".lab")).resolve("progress.json");
