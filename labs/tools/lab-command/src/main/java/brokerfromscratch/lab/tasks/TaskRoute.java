@@ -65,10 +65,8 @@ public final class TaskRoute {
         new EarlierProgress(context).convert();
         var shared = context.course().ownBroker();
         var record = shared.record();
-        var isElsewhere = context.progress().current()
-            .map(lab -> lab.matches("3[1-8]") && record.bindsStep() && !lab.equals(String.valueOf(record.step().lab())))
-            .orElseGet(() -> !context.course().hasChosenLargeBroker(context.progress())
-                && (ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty()));
+        var isElsewhere = context.progress().current().map(lab -> isAtAnotherLab(record, lab))
+            .orElseGet(() -> hasOnlyChosenSmallBroker(context));
         if (isElsewhere) {
             new LabStart(context.course().ownBrokerLab(shared.read().position().step().lab()), context).begin();
         }
@@ -76,6 +74,16 @@ public final class TaskRoute {
             context.progress().noteRecord(record);
         }
         new CarriedProgress(context).load();
+    }
+
+    private static boolean isAtAnotherLab(ProjectRecord record, String currentLab) {
+        return currentLab.matches("3[1-8]") && record.bindsStep() && !currentLab.equals(String.valueOf(record.step().lab()));
+    }
+
+    private static boolean hasOnlyChosenSmallBroker(LearnerContext context) {
+        var shared = context.course().ownBroker();
+        var hasProject = ProjectRecord.in(shared.sources()).isPresent() || !shared.isEmpty();
+        return hasProject && !context.course().hasChosenLargeBroker(context.progress());
     }
 
     /** Returns the job for a lab's own steps and moment. That is all the learner has to wait for. */

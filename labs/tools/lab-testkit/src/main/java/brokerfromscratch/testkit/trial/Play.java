@@ -83,8 +83,11 @@ final class Play {
 
     /** Returns a condition that also holds once the monitor has lost a reading or has stopped. */
     BooleanSupplier orFailure(BooleanSupplier condition) {
-        return () -> monitor.hasEnded() || allowedStops > 0 && monitor.hasCrashed() || isAnythingLost()
-            || condition.getAsBoolean();
+        return () -> monitor.hasEnded() || hasMadeAllowedStop() || isAnythingLost() || condition.getAsBoolean();
+    }
+
+    private boolean hasMadeAllowedStop() {
+        return allowedStops > 0 && monitor.hasCrashed();
     }
 
     /** Waits until each reading is committed, and is either processed or, if it's bad or among these, a dead letter. */

@@ -244,10 +244,11 @@ final class EarlierBook {
     private boolean wasBrought(int person, File joint, Predicate<Grade> hasWork) {
         Predicate<File> isEarlier = file -> file.grade.week().equals(joint.grade.week())
             && file.grade.origin().time().compareTo(joint.grade.origin().time()) < 0;
+        Predicate<File> isOfEarlierWeek = file -> file.grade.week().compareTo(joint.grade.week()) < 0;
+        Predicate<File> wasMadeApart = isEarlier.and(theirs -> files.stream().anyMatch(isEarlier.and(own ->
+            own.people().contains(person) && Collections.disjoint(own.people(), theirs.people()))));
         return joint.people().size() > 1 && files.stream().filter(theirs -> !theirs.people().contains(person)
                 && !Collections.disjoint(theirs.people(), joint.people()) && hasWork.test(theirs.grade))
-            .anyMatch(theirs -> theirs.grade.week().compareTo(joint.grade.week()) < 0 || isEarlier.test(theirs) && files.stream()
-                .anyMatch(isEarlier.and(own -> own.people().contains(person)
-                    && Collections.disjoint(own.people(), theirs.people()))));
+            .anyMatch(isOfEarlierWeek.or(wasMadeApart));
     }
 }

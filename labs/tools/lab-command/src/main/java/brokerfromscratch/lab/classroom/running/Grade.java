@@ -147,10 +147,13 @@ public record Grade(Origin origin, String lab, State state, Map<Integer, Score> 
     public boolean isSameVersion(Grade other) {
         var sender = origin.sender;
         var that = other.origin;
-        return Objects.equals(origin.hash, that.hash) && sender.id().equals(that.sender.id())
-            && (!sender.id().isEmpty() || origin.name.equals(that.name))
-            && Objects.equals(origin.signed, that.signed) && origin.time.equals(that.time)
-            && (origin.given == null || origin.given.equals(that.given) && origin.madeFor.equals(that.madeFor));
+        var isSameSender = sender.id().equals(that.sender.id()) && (!sender.id().isEmpty() || origin.name.equals(that.name));
+        var isSameSigning = Objects.equals(origin.signed, that.signed) && origin.time.equals(that.time);
+        if (!Objects.equals(origin.hash, that.hash) || !isSameSender || !isSameSigning) {
+            return false;
+        }
+        var hasRecord = origin.given != null;
+        return !hasRecord || origin.given.equals(that.given) && origin.madeFor.equals(that.madeFor);
     }
 
     /** Keeps the earlier results of the same version if its new run was not completed, or has skipped the checks. */
