@@ -44,8 +44,8 @@ public final class StorableTexts extends ByteBufferAccessor {
     }
 
     /**
-     * Returns the text if it fits, and otherwise its beginning. Releases before 25 have stored names that don't fit. Under their
-     * shortened names, they can be listed and deleted.
+     * Returns the text if it fits, and otherwise its beginning. Stored data can contain names that don't fit. Once they
+     * are shortened, they can be listed and deleted.
      */
     public static String shortened(String textOrNull) {
         if (textOrNull == null || fits(textOrNull)) {

@@ -341,8 +341,8 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     }
 
     /**
-     * Returns true if the length of a text has overflowed, as it could before release 24. The text is then read as null or cut
-     * short, and the next fields are read from its middle. Such a key can even look like another group's.
+     * Returns true if the length of a text has overflowed in a stored record. The text is then read as null or cut short,
+     * and the next fields are read from its middle. Such a key can even look like another group's.
      */
     private static boolean hasWrongLength(Record record, CoordinatorRecord parsed) {
         if (parsed.groupId() == null || record.key().remaining() > MAX_KEY_BYTES) {

@@ -21,8 +21,7 @@ import org.apache.kafka.common.requests.FetchMetadata;
  *   Fetch, session 7, epoch 2: readings-3 from its new end ──▶
  * </pre>
  *
- * <p>If the leader offers no session, as in earlier releases, an object of this class lasts for one request. Kafka: {@code
- * FetchSessionHandler}.
+ * <p>If the leader offers no session, an object of this class lasts for one request. Kafka: {@code FetchSessionHandler}.
  *
  * @param <T> what the caller wants back with a partition's answer
  */

@@ -34,7 +34,7 @@ import org.apache.kafka.common.TopicIdPartition;
  */
 public final class LogComparison {
     private static final long WAIT_FOR_OFFLINE_MS = 5_000;                 // its broker may be starting, too
-    private static final long WAIT_FOR_ONLINE_MS = 30_000;                 // an older release does not report in step 2
+    private static final long WAIT_FOR_ONLINE_MS = 30_000;                 // during an upgrade, a broker may never report
 
     private final int brokerId;
     private final Function<TopicIdPartition, Optional<LogHistory>> logs;

@@ -89,7 +89,7 @@ final class PartitionSituations extends Situations {
         for (int left = dice.laterOneIn(60) ? 1_100 : dice.size(0, 4); left > 0; left--) {
             var count = isLarge ? 1 : dice.size(1, 5);
             var records = Batches.plain(0, count, isLarge && ranges.size() < 12 ? 900_000 : 5);
-            // A project from release 9 has the code of storeBatch in append.
+            // A project without storeBatch has its code in append.
             if (Yours.has("Partition", "storeBatch")) {
                 partition.call("storeBatch", Batches.viewOf(records), records);
             } else {

@@ -124,7 +124,7 @@ class PartitionTest extends Scenario {
         tell("The partition has three batches, with the offsets %s.", inWords(stored().values()));
     }
 
-    /** A project from release 9 has the code of {@code storeBatch} in {@code append}. */
+    /** A project without {@code storeBatch} has its code in {@code append}. */
     private Object store(long baseOffset, int count) {
         tell("A batch arrives with the base offset %d and the record count %d.", baseOffset, count);
         var readings = Stream.generate(() -> new SimpleRecord(new byte[4])).limit(count).toArray(SimpleRecord[]::new);

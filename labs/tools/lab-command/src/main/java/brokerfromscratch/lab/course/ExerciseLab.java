@@ -89,12 +89,12 @@ public final class ExerciseLab extends CourseLab {
         return new StarterFiles(this, texts);
     }
 
-    /** Returns the starters of another clone. Release 25 has the exercise without a copy of them, and they were the same. */
+    /** Returns the starters of another clone, or ours if it has no copy of them. */
     public StarterFiles startersIn(Repository clone) {
         return in(clone).hasSolution() ? in(clone).starters() : new StarterFiles(in(clone), starters().texts());
     }
 
-    /** True for a file that we supply. Release 25 has these among the learner's. */
+    /** True for a file that we supply, even if an imported folder has it among the learner's. */
     public boolean isGiven(String name) {
         return Files.exists(given().resolve(name));
     }

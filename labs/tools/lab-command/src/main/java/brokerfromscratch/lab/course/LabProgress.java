@@ -28,11 +28,11 @@ public final class LabProgress {
     SortedSet<Integer> green = new TreeSet<>();
     /** The steps that have turned red after being green, for example because of a later stub. */
     SortedSet<Integer> wereGreen = new TreeSet<>();
-    /** For each step, the fingerprint of the lab's sources at its last check. Older progress files have none. */
+    /** For each step, the fingerprint of the lab's sources at its last check, if it was saved. */
     SortedMap<Integer, String> checked = new TreeMap<>();
     /** The steps that {@code lab start --step} has filled in with the finished code. */
     SortedSet<Integer> given = new TreeSet<>();
-    /** Those of them that got a comment in the sources, too. Releases up to 26 wrote none. */
+    /** Those of them that got a comment in the sources, too. */
     SortedSet<Integer> givenWithComment = new TreeSet<>();
     /** The steps whose finished code {@code lab solution} has shown. */
     SortedSet<Integer> solutions = new TreeSet<>();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param end      the words of the command that follows the last lab
  * @param shows    what that command does
  * @param then     what this route offers after its end, in order
- * @param earlierLabs its labs in an earlier release; empty if they were the same
+ * @param earlierLabs the labs with which a learner's saved progress may have finished it; empty if they are the same
  */
 public record Route(String name, String title, List<String> labs, Map<String, String> chapters, String end, String shows,
         List<Offer> then, List<String> earlierLabs) {

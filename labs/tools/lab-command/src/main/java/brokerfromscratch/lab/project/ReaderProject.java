@@ -231,7 +231,7 @@ public final class ReaderProject {
         return checksum(task, neededBy(task));
     }
 
-    /** The same if any word of the code could name any member, as when the verdicts up to release 26 were saved. */
+    /** The same if any word of the code could name any member. Converting saved verdicts needs this. */
     public String checksumByWords(Piece task) {
         return checksum(task, neededBy(task, OwnMember::hasNameAmongWordsOf));
     }

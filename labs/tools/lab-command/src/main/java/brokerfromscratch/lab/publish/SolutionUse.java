@@ -86,7 +86,7 @@ final class SolutionUse {
         return sentences;
     }
 
-    /** Release 9 also saved the code around the tasks as taken, so that entry says nothing about a lab with unfilled tasks. */
+    /** The progress can mark a lab as taken for the code around its tasks alone, so the tasks' states decide. */
     private boolean gotFinishedCode(String lab) {
         var ofLab = tasks.stream().filter(task -> task.lab().equals(lab)).toList();
         var hasOurAnswer = ofLab.stream().anyMatch(task -> task.state() == TaskResult.State.FILLED_IN_BY_US || isAsInBook(task));

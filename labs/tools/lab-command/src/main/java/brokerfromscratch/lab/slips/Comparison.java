@@ -77,7 +77,7 @@ final class Comparison {
             .orElseGet(() -> book.pieces().get(Math.max(0, matching.ours(member).index())));
     }
 
-    /** We don't know what an earlier release printed. So in a revised member, any extra or moved line may be from there. */
+    /** The reader may have typed a revised member before its revision, so any extra or moved line may be ours. */
     private boolean mayBeOlder(Difference difference, String member) {
         return (difference.ours().isEmpty() || difference.isMove())
             && book.editorsOf(member, book.pieces().size()).stream().anyMatch(this::isRevised);

@@ -69,7 +69,7 @@ final class Matching {
         closest.put(member, evidenceOf(member));
     }
 
-    /** A member that an earlier release printed differently may resemble any later version, so that proves nothing. */
+    /** A member that was typed before its revision may resemble any later version, so that proves nothing. */
     private int evidenceOf(String member) {
         var version = closestTo(member, yours(member));
         return version.code().matches(yours(member)) ? version.index() : book.editorsOf(member, version.index()).stream()

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param id         such as {@code 33-original}
  * @param method     such as {@code Sequences.originalOf}
  * @param remark     the reason for the state, or an empty text
- * @param sameAsOurs whether a solved task has our code; null for other tasks, and in files up to release 11
+ * @param sameAsOurs whether a solved task has our code; null for other tasks, and if a stored file lacks this key
  */
 public record TaskResult(String id, int step, String method, State state, String remark,
         @JsonInclude(JsonInclude.Include.NON_NULL) Boolean sameAsOurs) {

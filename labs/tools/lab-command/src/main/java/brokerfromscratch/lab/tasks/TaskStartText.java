@@ -105,7 +105,7 @@ public record TaskStartText(LearnerContext context, Passed before, Stop target, 
         sayIfOutdated(context);
     }
 
-    /** Mentions code that an earlier release gave. It doesn't advise restoring that at the cost of the learner's challenges. */
+    /** Mentions given code that is outdated. It doesn't advise restoring that at the cost of the learner's challenges. */
     public static void sayIfOutdated(LearnerContext context) {
         var project = context.course().ownBroker().read();
         if (project.outdated().isEmpty()) {

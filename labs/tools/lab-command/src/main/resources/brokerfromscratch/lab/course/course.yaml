@@ -1,6 +1,7 @@
 # The routes through the course; the first one is the default. Tests compare the book and the timetables with them.
 # `end` is the command that follows the last lab, and `shows` says what it does. `chapters` puts a chapter without a lab
-# before a lab, and `then` lists what follows its end, in order. `earlierLabs` are those that it had in release 7.
+# before a lab, and `then` lists what follows its end, in order. Saved progress that has finished a route
+# with its `earlierLabs` stays finished.
 routes:
 - name: short
   title: the short route

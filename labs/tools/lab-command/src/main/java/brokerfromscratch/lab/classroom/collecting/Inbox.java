@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param single the only one of them that is graded; null for all
  */
 public record Inbox(Path folder, Path single) {
-    /** Releases up to 26 put a grade book of this name among the submissions, unless {@code --out} named another folder. */
+    /** A grade book of this name may lie among the submissions, and must not be graded as one. */
     public static final String EARLIER_BOOK = "lab-grades";
     /** The folder for copies of edited files. It's never a submission, so its name is one that no person or team would have. */
     public static final String BACKUPS = "grade-backups";

@@ -7,7 +7,7 @@ import java.util.List;
 record SameAsOurs(List<TaskResult> tasks) {
     static final String CAUTION = "Nothing is deducted for an answer that is the same as ours: short answers often coincide.";
 
-    /** Returns null if there are no tasks, or if an earlier release has graded one without comparing it. */
+    /** Returns null if there are no tasks, or if a stored result doesn't say whether its task has our code. */
     Integer count() {
         return tasks.isEmpty() || !areAllCompared() ? null : methods().size();
     }
