@@ -33,9 +33,16 @@ class LabsHoldTogetherCheck {
     }
 
     @Test
-    @DisplayName("of the recommended course, and lab 02, fit their finished layers: starters, checks, moments and answers")
+    @DisplayName("of the recommended course fit their finished layers: starters, checks, moments and answers")
     void firstLabs() throws IOException, InterruptedException {
-        lab("author", "verify", "12", "23", "26", "02");
+        lab("author", "verify", "12", "23", "26");
+    }
+
+    @Test
+    @Tag("release")
+    @DisplayName("of the large broker begin with lab 02, which fits its layer")
+    void lab02() throws IOException, InterruptedException {
+        lab("author", "verify", "02");
     }
 
     @Test

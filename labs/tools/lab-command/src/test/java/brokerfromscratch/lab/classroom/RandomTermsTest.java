@@ -27,11 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dseed=N} replays one term, and {@code -Dterms=N} plays that many. */
+/** {@code -Dseed=N} replays one term, and {@code -Dterms=N} makes {@link #furtherTerms} go on to that many. */
 @DisplayName("In a random term")
 @Tag("long")
 class RandomTermsTest {
     private static final int MOVES = 10;
+    private static final int FIRST_TERMS = 4;
 
     private final Map<String, Map<String, HandIn>> folders = new TreeMap<>();       // each has its files by their names
     private final Map<List<Object>, String> corrections = new LinkedHashMap<>();    // the rows, by student and lab
@@ -45,7 +46,19 @@ class RandomTermsTest {
 
     static LongStream seeds() {
         var replayed = Long.getLong("seed");
-        return replayed != null ? LongStream.of(replayed) : LongStream.range(0, Long.getLong("terms", 12));
+        return replayed != null ? LongStream.of(replayed) : LongStream.range(0, FIRST_TERMS);
+    }
+
+    static LongStream furtherSeeds() {
+        return Long.getLong("seed") != null ? LongStream.empty() : LongStream.range(FIRST_TERMS, Long.getLong("terms", 12));
+    }
+
+    @ParameterizedTest(name = "seed {0}", allowZeroInvocations = true)
+    @MethodSource("furtherSeeds")
+    @Tag("release")
+    @DisplayName("the marks are true with further seeds, too")
+    void furtherTerms(long seed, @TempDir Path folder) throws Exception {
+        trueMarks(seed, folder);
     }
 
     @ParameterizedTest(name = "seed {0}")
