@@ -5,7 +5,6 @@ import static minibroker.share.Acknowledgement.Type.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -14,29 +13,35 @@ class SuspectPortionTest {
     private final SuspectPortion portion = new SuspectPortion();
 
     @Test
-    @DisplayName("doubles each time the worker accepts all of it")
-    void doubles() {
-        assertThat(IntStream.generate(this::acceptAll).limit(5)).containsExactly(2, 4, 8, 16, 32);
+    @DisplayName("grows by one for sixteen accepted records, because a pill may fail all of it")
+    void growsSlowly() {
+        acknowledge(new Acknowledgement(0, 31, ACCEPT));
+        assertThat(portion.size()).isEqualTo(2);
+
+        acknowledge(new Acknowledgement(31, 32, ACCEPT));
+        assertThat(portion.size()).isEqualTo(3);
     }
 
     @Test
-    @DisplayName("starts over if the worker releases the last record, but not after a failure in between")
-    void startsOver() {
-        portion.acknowledged(List.of(new Acknowledgement(0, 1, RELEASE), new Acknowledgement(1, 4, ACCEPT)));
-        assertThat(portion.size()).isEqualTo(4);
+    @DisplayName("grows by one for each accepted record if the worker goes on after a failure")
+    void doubles() {
+        acknowledge(new Acknowledgement(0, 2, ACCEPT), new Acknowledgement(2, 3, RELEASE), new Acknowledgement(3, 8, ACCEPT));
 
-        portion.acknowledged(List.of(new Acknowledgement(4, 7, ACCEPT), new Acknowledgement(7, 8, RELEASE)));
+        assertThat(portion.size()).isEqualTo(8);
+    }
+
+    @Test
+    @DisplayName("starts over if a failure takes the next record with it, but not if only the last record fails")
+    void startsOver() {
+        acknowledge(new Acknowledgement(0, 32, ACCEPT), new Acknowledgement(32, 33, RELEASE));
+        assertThat(portion.size()).isEqualTo(3);
+
+        acknowledge(new Acknowledgement(33, 34, ACCEPT), new Acknowledgement(34, 35, RELEASE),
+                new Acknowledgement(35, 36, RELEASE));
         assertThat(portion.size()).isEqualTo(1);
     }
 
-    @Test
-    @DisplayName("doesn't overflow for a worker that never fails")
-    void largest() {
-        assertThat(IntStream.generate(this::acceptAll).limit(40)).isSorted().endsWith(Integer.MAX_VALUE);
-    }
-
-    private int acceptAll() {
-        portion.acknowledged(List.of(new Acknowledgement(0, portion.size(), ACCEPT)));
-        return portion.size();
+    private void acknowledge(Acknowledgement... all) {
+        portion.acknowledged(List.of(all));
     }
 }
