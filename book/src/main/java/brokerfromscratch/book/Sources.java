@@ -66,22 +66,23 @@ record Sources(Path root, Course course) {
 
     /** Returns the next page, or one for each volume if they continue differently. */
     List<Neighbour> after(Path page) throws IOException {
-        var inVolume1 = neighbour(volume1(), page, 1);
-        var inTheBook = neighbour(pages(), page, 1);
-        if (isInBothVolumes(page) && !inVolume1.equals(inTheBook)) {
-            return List.of(new Neighbour("Next in volume 1", inVolume1.orElseThrow()),
-                new Neighbour("Next in volume 2", inTheBook.orElseThrow()));
-        }
-        return inVolume1.or(() -> inTheBook).map(next -> new Neighbour("Next", next)).stream().toList();
+        return neighbours(page, 1, page.equals(volume1().getLast()) ? "Volume 1 ends here. Volume 2 begins with" : "Next");
     }
 
-    Optional<Neighbour> before(Path page) throws IOException {
-        var inVolume1 = neighbour(volume1(), page, -1);
-        var inTheBook = neighbour(pages(), page, -1);
+    /** Returns the previous page, or one for each volume if they arrive from different ones. */
+    List<Neighbour> before(Path page) throws IOException {
+        var beginsVolume2 = neighbour(pages(), page, -1).filter(volume1().getLast()::equals).isPresent();
+        return neighbours(page, -1, beginsVolume2 ? "Before, at the end of volume 1" : "Before");
+    }
+
+    private List<Neighbour> neighbours(Path page, int distance, String label) throws IOException {
+        var inVolume1 = neighbour(volume1(), page, distance);
+        var inTheBook = neighbour(pages(), page, distance);
         if (isInBothVolumes(page) && !inVolume1.equals(inTheBook)) {
-            return inTheBook.map(previous -> new Neighbour("Before in volume 2", previous));
+            return List.of(new Neighbour(label + " in volume 1", inVolume1.orElseThrow()),
+                new Neighbour(label + " in volume 2", inTheBook.orElseThrow()));
         }
-        return inVolume1.or(() -> inTheBook).map(previous -> new Neighbour("Before", previous));
+        return inVolume1.or(() -> inTheBook).map(other -> new Neighbour(label, other)).stream().toList();
     }
 
     private static Optional<Path> neighbour(List<Path> order, Path page, int distance) {

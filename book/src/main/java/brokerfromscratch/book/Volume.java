@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * <p>That thin volume includes the guided ways. It has its own preface, only the glossary terms that it uses, and no index.
  * Chapters 12, 23, 19 and 26 are in both volumes, and so is {@code production-cluster.adoc}, which follows chapter 26 on every
- * route. The EPUB has them in volume 1. Where the volumes continue differently, the site shows a next page for each.
+ * route. The EPUB has them in volume 1. Where the volumes differ, the site shows a previous and a next page for each.
  *
  * <p>A link into the other volume becomes its text, followed by a place such as "(vol. 2, chapter 20)", or only by a small
  * "vol. 2" if the text already names that place. The finished small broker and the references for instructors and tools are in

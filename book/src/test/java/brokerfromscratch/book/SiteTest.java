@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.playground.Challenges;
@@ -43,6 +44,22 @@ class SiteTest {
             Pattern.compile("href=\"([^#\"]+)").matcher(course).results().forEach(link ->
                 assertThat(page.resolveSibling(link.group(1))).as(page.toString()).exists());
         }
+    }
+
+    @Test
+    @DisplayName("leads through volume 1 in both directions, and says on its last page that it ends")
+    void volume1() throws IOException {
+        var sources = Sources.of(ROOT);
+        var pages = sources.course().parts().stream().filter(Course.Part::buildsTheSmallBroker)
+            .flatMap(Sources::withSharedChapters).filter(sources.pages()::contains)
+            .map(Sources::target).map(SITE::resolve).toList();
+
+        for (int i = 1; i < pages.size(); i++) {
+            assertThat(linksInVolume1(pages.get(i - 1), "next")).containsExactly(pages.get(i));
+            assertThat(linksInVolume1(pages.get(i), "prev")).containsExactly(pages.get(i - 1));
+        }
+        assertThat(linksInVolume1(pages.getLast(), "next")).isEmpty();
+        assertThat(pages.getLast()).content(UTF_8).contains("the last page of volume 1");
     }
 
     @Test
@@ -118,6 +135,12 @@ class SiteTest {
         assertThat(folder.resolve("3-state-machines-in-java-17.html")).content()
             .contains("href=\"3-state-machines.html\"", "location.hash");
         assertThat(folder.resolve("3-state-machines.html")).content().contains("id=\"seed\"").doesNotContain("java-17");
+    }
+
+    private static List<Path> linksInVolume1(Path page, String relation) throws IOException {
+        var link = Pattern.compile("<a rel=\"" + relation + "\"[^>]* href=\"([^\"]+)\"><span>(Before|Next)( in volume 1)?<");
+        return link.matcher(Files.readString(page)).results()
+            .map(each -> page.resolveSibling(each.group(1)).normalize()).toList();
     }
 
     private static List<Path> pages() throws IOException {
