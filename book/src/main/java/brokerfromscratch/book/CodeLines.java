@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.owasp.encoder.Encode;
 
 /**
@@ -14,15 +15,26 @@ import org.owasp.encoder.Encode;
  */
 record CodeLines(UnaryOperator<String> highlighter) {
     private static final Pattern TOKEN = Pattern.compile("(<span class=\"\\w+\">)([^<]*)</span>");
+    private static final Pattern INDENTATION = Pattern.compile("^((?:<[^>]*>)*)( +)");
 
     /** Returns the lines with syntax colours. Each one is complete HTML, even inside a comment of several lines. */
     List<String> coloured(List<String> code) {
         // Asciidoctor drops blank lines at both ends of a listing, so the code stands between two lines that YAML ignores, too.
         var listing = highlighter.apply("#\n" + String.join("\n", code) + "\n#");
-        return TOKEN.matcher(listing.substring(listing.indexOf("<code")))
-            .replaceAll(token -> Matcher.quoteReplacement(token.group().replace("\n", "</span>\n" + token.group(1))))
+        return withTokensSplit(listing.substring(listing.indexOf("<code")))
             .replaceAll("<span class=\"[no]\">([^<]*)</span>", "$1")         // names and operators have no colour
             .lines().skip(1).limit(code.size()).toList();
+    }
+
+    /** Divides each token of several lines into one token per line. */
+    private static String withTokensSplit(String html) {
+        return TOKEN.matcher(html)
+            .replaceAll(token -> Matcher.quoteReplacement(token.group().replace("\n", "</span>\n" + token.group(1))));
+    }
+
+    /** Marks the lines of code that is already coloured, without changing its text. */
+    static String marked(String html) {
+        return Stream.of(withTokensSplit(html).split("(?<=\n)")).map(CodeLines::line).collect(Collectors.joining());
     }
 
     static List<String> plain(List<String> code) {
@@ -31,8 +43,13 @@ record CodeLines(UnaryOperator<String> highlighter) {
 
     /** Joins lines that are already HTML. */
     static String joined(List<String> lines) {
-        return lines.stream().map(line -> "<span class=\"line\" style=\"--indent:" + indentOf(line) + "\">" + line + "\n</span>")
-            .collect(Collectors.joining());
+        return lines.stream().map(html -> line(html + "\n")).collect(Collectors.joining());
+    }
+
+    /** The indentation gets its own element, or a browser would break the line there if its first word is long. */
+    private static String line(String html) {
+        return "<span class=\"line\" style=\"--indent:" + indentOf(html) + "\">"
+            + INDENTATION.matcher(html).replaceFirst("$1<span class=\"indent\">$2</span>") + "</span>";
     }
 
     static String listing(String joinedLines) {
@@ -46,7 +63,7 @@ record CodeLines(UnaryOperator<String> highlighter) {
     }
 
     private static int indentOf(String html) {
-        var text = html.replaceAll("<[^>]*>", "");
+        var text = html.replaceAll("<[^>]*>|\n", "");
         return text.length() - text.stripLeading().length();
     }
 }

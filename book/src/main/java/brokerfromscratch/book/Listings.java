@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 final class Listings {
     private static final Pattern BLOCK =
         Pattern.compile("(?s)(<code [^>]*data-lang=\"(?:jshell|console)\"[^>]*>)(.*?)(</code>)");
+    /** The listings that a phone wraps. It scrolls transcripts, plain text and listings without a language; see book.css. */
+    private static final Pattern WRAPPED =
+        Pattern.compile("(?s)(<code [^>]*data-lang=\"(?!(?:jshell|console|text)\")[^>]*>)(.*?)(</code>)");
     private static final Pattern TYPED = Pattern.compile("(?m)^(jshell&gt; |   \\.\\.\\.&gt; |\\$ )(.*)$");
     private static final Pattern SPAN = Pattern.compile("</?span[^>]*>");
     private static final Pattern PRE = Pattern.compile("(?s)<pre([^>]*)>(.*?)</pre>");
@@ -26,6 +29,12 @@ final class Listings {
     private static int columns(String html) {
         return ENTITY.matcher(MARKUP.matcher(html).replaceAll("")).replaceAll("x").lines()
             .mapToInt(String::length).filter(length -> length <= MOST_COLUMNS).reduce(1, Math::max);
+    }
+
+    /** Marks each line of code with its indentation, so that a line that wraps on a phone continues further to the right. */
+    static String withLines(String html) {
+        return WRAPPED.matcher(html)
+            .replaceAll(code -> Matcher.quoteReplacement(code.group(1) + CodeLines.marked(code.group(2)) + code.group(3)));
     }
 
     /** Marks the input in transcripts and sessions, so that it looks different from the output. */

@@ -35,6 +35,7 @@ final class PageWriter {
     /** Writes under another name first, so a web server never sends half a page. */
     void write(Page page) throws IOException {
         var isInBook = book.contains(page.source()) && page.target().equals(Sources.target(page.source()));
+        var text = Listings.withLines(Listings.withColumns(Listings.withPrompts(page.html())));
         var file = folder.resolve(page.target());
         var unfinished = Files.createDirectories(file.getParent()).resolve("page.tmp");
         Files.writeString(unfinished, Files.readString(root.resolve("book/theme/page.html"))
@@ -42,7 +43,7 @@ final class PageWriter {
             .replace("{{root}}", page.toRoot())
             .replace("{{course}}", isInBook ? ofBook.course(page) : ofManuals.sidebar(page))
             .replace("{{way-on}}", isInBook ? ofBook.wayOn(page) : ofManuals.wayOn(page))
-            .replace("{{text}}", Accessibility.corrected(Listings.withColumns(Listings.withPrompts(page.html())))));
+            .replace("{{text}}", Accessibility.corrected(text)));
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -22,6 +22,18 @@ class ListingsTest {
     }
 
     @Test
+    @DisplayName("notes each line's indentation, even inside a comment, unless it is a transcript")
+    void lines() {
+        var transcript = "<code data-lang=\"jshell\">a\n  b</code>";
+
+        assertThat(Listings.withLines(transcript)).isEqualTo(transcript);
+        assertThat(Listings.withLines("<code data-lang=\"java\"><span class=\"cm\">/*\n  $1 */</span></code>")).isEqualTo("""
+            <code data-lang="java"><span class="line" style="--indent:0"><span class="cm">/*</span>
+            </span><span class="line" style="--indent:2">\
+            <span class="cm"><span class="indent">  </span>$1 */</span></span></code>""");
+    }
+
+    @Test
     @DisplayName("names its file with the module, or with the folder if the file is in no module")
     void file() {
         assertThat(FileNames.title(Path.of("labs/take-it-to-work/src/main/java/shipping/Main.java")))

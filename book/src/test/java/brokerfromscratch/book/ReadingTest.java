@@ -151,6 +151,24 @@ class ReadingTest {
     }
 
     @Test
+    @DisplayName("continues a wrapped line of code to the right of its beginning, and copies the listing unchanged")
+    void hangingIndent() {
+        browser.open(SITE.resolve("chapters/12-word-count.html"), "h1");
+
+        var hangs = strings("""
+            return [...document.querySelectorAll('code[data-lang=java] .line')].flatMap(line => {
+              const boxes = [...line.querySelectorAll(':scope > :not(.indent)')].flatMap(token => [...token.getClientRects()]);
+              return boxes.filter(box => box.top > boxes[0].bottom - 2).map(box => box.left > boxes[0].left);
+            });""");
+
+        assertThat(hangs).isNotEmpty().containsOnly("true");
+        assertThat(browser.run("""
+            const code = document.querySelector('code[data-lang=java]');
+            getSelection().selectAllChildren(code);
+            return getSelection().toString() === code.textContent;""")).isEqualTo(true);
+    }
+
+    @Test
     @DisplayName("opens its menu at the current chapter and its sections")
     void menu() {
         browser.open(CHAPTER_38, ".open-course").get(0).click();
