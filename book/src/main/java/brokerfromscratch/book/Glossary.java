@@ -13,12 +13,11 @@ import java.util.SortedMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The words of {@code glossary.adoc}. A chapter links the first use of a word, {@code xref:../glossary.adoc#turn[turn]}; on paper
- * this is also an entry of the index.
+ * this is also an entry of the index. An entry ends with links to the chapters that explain it, whose texts are their numbers.
  *
  * @param terms by anchor, in the order of the page
  */
@@ -26,7 +25,8 @@ record Glossary(Map<String, Term> terms) {
     static final Path PAGE = Path.of("book", "glossary.adoc");
 
     private static final Pattern TERM =
-        Pattern.compile("(?m)^\\[\\[([a-z0-9-]+)]]\\(\\(([^)]+)\\)\\)::.*?((?: \\d\\d,?)*)$");
+        Pattern.compile("(?m)^\\[\\[([a-z0-9-]+)]]\\(\\(([^)]+)\\)\\)::.*?((?: xref:chapters/\\S+\\[\\d\\d],?)*)$");
+    private static final Pattern CHAPTER = Pattern.compile("\\[(\\d\\d)]");
     private static final Pattern LINK = Pattern.compile("(?s)<a href=\"\\.\\./glossary\\.html#[^\"]*\">(.*?)</a>");
     private static final String NUMBERS = "the chapters that explain them.";
     private static final String NUMBERS_OF_THIN = "the chapters that explain or use them.";
@@ -40,9 +40,12 @@ record Glossary(Map<String, Term> terms) {
 
     static Glossary of(String page) {
         var terms = new LinkedHashMap<String, Term>();
-        TERM.matcher(page).results().forEach(term -> terms.put(term.group(1),
-            new Term(term.group(2), term.group(3).isEmpty() ? List.of() : List.of(term.group(3).strip().split(", ")))));
+        TERM.matcher(page).results().forEach(term -> terms.put(term.group(1), new Term(term.group(2), chaptersOf(term))));
         return new Glossary(terms);
+    }
+
+    private static List<String> chaptersOf(MatchResult term) {
+        return CHAPTER.matcher(term.group(3)).results().map(link -> link.group(1)).toList();
     }
 
     /**
@@ -70,15 +73,23 @@ record Glossary(Map<String, Term> terms) {
         return first >= 0 && Pattern.compile("\\b" + Pattern.quote(word) + "(e?s)?\\b").matcher(lowerCaseText).find(first);
     }
 
-    /** Puts this volume's chapters first. If none explains the term, the first one that links or else mentions it stands in. */
+    /**
+     * Links this volume's chapters, and then lists the others. If only those explain the term, the first chapter here that
+     * links or else mentions it stands in.
+     */
     private static String withChapters(MatchResult term, List<String> users, Set<String> pages) {
-        var byVolume = Stream.of(term.group(3).split("[ ,]+")).filter(number -> !number.isEmpty())
-            .collect(Collectors.partitioningBy(number -> pages.stream().anyMatch(name -> name.startsWith(number + "-"))));
-        var here = !byVolume.get(true).isEmpty() ? byVolume.get(true)
-            : users.stream().filter(name -> name.matches("\\d\\d-.*")).limit(1).map(name -> name.substring(0, 2)).toList();
-        var other = byVolume.get(false);
+        var chapters = chaptersOf(term);
+        var explaining = chapters.stream().flatMap(number -> fileOf(number, pages)).toList();
+        var firstUser = users.stream().filter(name -> name.matches("\\d\\d-.*")).limit(1);
+        var here = (explaining.isEmpty() && !chapters.isEmpty() ? firstUser : explaining.stream())
+            .map(name -> "xref:chapters/%s[%s]".formatted(name, name.substring(0, 2))).toList();
+        var other = chapters.stream().filter(number -> fileOf(number, pages).findAny().isEmpty()).toList();
         return term.group().substring(0, term.start(3) - term.start()) + (here.isEmpty() ? "" : " " + String.join(", ", here))
             + (other.isEmpty() ? "" : " (vol.{nbsp}2: " + String.join(", ", other) + ")");
+    }
+
+    private static Stream<String> fileOf(String chapter, Set<String> pages) {
+        return pages.stream().filter(name -> name.startsWith(chapter + "-"));
     }
 
     /** Removes the links to the glossary, because slides include parts of a chapter, but have no glossary. */

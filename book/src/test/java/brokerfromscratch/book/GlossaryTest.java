@@ -68,7 +68,16 @@ class GlossaryTest {
         var page = Glossary.onlyUsedIn(texts, Files.readString(ROOT.resolve(Glossary.PAGE)));
 
         assertThat(Glossary.of(page).terms()).containsOnlyKeys("acl", "zombie");
-        assertThat(page).contains("A denial wins. 31 (vol.{nbsp}2: 27)", "explain or use them");
+        assertThat(page).contains("A denial wins. xref:chapters/31-own-topics.adoc[31] (vol.{nbsp}2: 27)", "explain or use them");
+    }
+
+    @Test
+    @DisplayName("links the chapters that it names, or another page that explains it")
+    void leadsOn() throws IOException {
+        var entries = Files.readAllLines(ROOT.resolve(Glossary.PAGE)).stream().filter(line -> line.startsWith("[["));
+
+        assertThat(entries).hasSize(glossary.terms().size()).allSatisfy(entry -> assertThat(entry).contains("xref:")
+            .doesNotContainPattern("[.,] \\d\\d(,|$)").doesNotContainPattern("chapters/(\\d\\d)-\\S+\\[(?!\\1)\\d\\d]"));
     }
 
     @Test
