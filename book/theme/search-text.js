@@ -6,7 +6,7 @@
 /** @typedef {{id: string, page: string, title: string, teaches: string[], text: string}} Section */
 /** @typedef {{section: Section, text: string, words: string[]}} Hit the text to quote, and the words to mark in it */
 /** @typedef {{id: number, score: number, queryTerms: string[]}} Match a result of MiniSearch */
-/** @typedef {(question: string) => Hit[]} TextSearch */
+/** @typedef {(question: string) => Hit[]} Search */
 
 const { MiniSearch, stemmer } = /** @type {any} */ (window);
 const WORDS_IN_A_PASSAGE = 150;
@@ -116,7 +116,7 @@ const shareOf = (wanted, title) => title.split(' ').filter(stem => wanted.includ
  * Builds the index.
  * @param {Section[]} sections
  * @param {(section: Section) => number} weight
- * @returns {TextSearch} which returns the best passages first, and may have several of one section
+ * @returns {Search} which returns the best passages first, and may have several of one section
  */
 const textSearch = (sections, weight) => {
   const passages = sections.flatMap(passagesOf).map(passage =>

@@ -33,6 +33,8 @@ class ReadingTest {
     private static final Path CHAPTER_02 = SITE.resolve("chapters/02-segments.html");
     private static final Path CHAPTER_31 = SITE.resolve("chapters/31-own-topics.html");
     private static final Path CHAPTER_38 = SITE.resolve("chapters/38-own-failures.html");
+    /** A short page that only {@link #hitsFor} opens. */
+    private static final Path ASKING = SITE.resolve("further-reading.html");
 
     @TempDir
     private static Path profile;
@@ -200,24 +202,37 @@ class ReadingTest {
     @Test
     @DisplayName("finds a term however it is spelled: first in the glossary, then where it is taught")
     void search() {
-        browser.open(CHAPTER_38, "#search").get(0).sendKeys("Zero copy");
+        var hits = hitsFor("Zero copy");
 
-        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].map(a => a.href)"))
-            .hasSizeGreaterThan(1).satisfies(found -> {
-                assertThat(found.get(0)).endsWith("glossary.html#zero-copy");
-                assertThat(found.get(1)).contains("06-fetch.html#");
-            }));
+        assertThat(hits).first().asString().endsWith("glossary.html#zero-copy");
+        assertThat(hits).element(1).asString().contains("06-fetch.html#");
     }
 
     @ParameterizedTest
     @CsvSource({"auto.offset.reset", "session.timeout.ms", "request.timeout.ms"})
     @DisplayName("finds a client's setting in the book, before a longer name and before a manual that only mentions it")
     void searchForSetting(String name) {
-        browser.open(CHAPTER_38.toUri() + "?find=" + name);
+        for (var question : List.of(name, "What does `" + name + "` do?", "consumer " + name + "=1")) {
+            assertThat(hitsFor(question)).as(question).first().asString().doesNotContain("/manuals/");
+            assertThat(browser.texts("#found li:first-child mark")).as(question).contains(name);
+        }
+    }
 
-        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].map(a => a.href)"))
-            .first().asString().doesNotContain("/manuals/"));
-        assertThat(browser.texts("#found li:first-child mark")).contains(name);
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        SESSION.TIMEOUT.MS default                          | glossary.html#session-timeout
+        spring.kafka.consumer.properties.session.timeout.ms | glossary.html#session-timeout
+        broker.session.timeout.ms default                   | SETTINGS.html#broker.session.timeout.ms
+        is acks=all slow?                                   | glossary.html#acks
+        kafka-consumer-groups                               | CLIENTS.html#row-kafka-consumer-groups
+        bin/kafka-consumer-groups.sh --describe             | CLIENTS.html#row-kafka-consumer-groups
+        how do I use kafka-topics.bat?                      | CLIENTS.html#row-kafka-topics
+        Address already in use                              | errors.html#bindexception
+        Invalid cluster.id in: /data/meta.properties        | errors.html#inconsistentclusterid
+        """)
+    @DisplayName("finds the entry for a setting, a tool or an error first, whatever surrounds its name")
+    void entryComesFirst(String question, String entry) {
+        assertThat(hitsFor(question)).first().asString().contains(entry);
     }
 
     @Test
@@ -274,11 +289,7 @@ class ReadingTest {
         """)
     @DisplayName("has the answer among five hits in spite of small words, an ending, a typo or an unknown word")
     void question(String question, String answer) {
-        var field = browser.open(CHAPTER_38, "#search").get(0);
-        browser.run("arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('input'))", field, question);
-
-        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].slice(0, 5).map(a => a.href)"))
-            .anyMatch(href -> href.contains(answer)));
+        assertThat(hitsFor(question).stream().limit(5)).anyMatch(href -> href.contains(answer));
     }
 
     @Test
@@ -312,11 +323,8 @@ class ReadingTest {
     @Test
     @DisplayName("gives the book at least half of the places for a word that the manuals use, too")
     void notDrowned() {
-        browser.open(CHAPTER_38, "#search").get(0).sendKeys("listeners");
-
-        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].map(a => a.href)"))
-            .anyMatch(href -> href.endsWith("SETTINGS.html#row-listeners"))
-            .filteredOn(href -> !href.contains("/manuals/")).hasSizeGreaterThanOrEqualTo(6));
+        assertThat(hitsFor("listeners")).anyMatch(href -> href.endsWith("SETTINGS.html#row-listeners"))
+            .filteredOn(href -> !href.contains("/manuals/")).hasSizeGreaterThanOrEqualTo(6);
     }
 
     @Test
@@ -329,6 +337,20 @@ class ReadingTest {
         }
     }
 
+    /** Returns the addresses of the hits. The page stays open for the next question, because building its index takes seconds. */
+    private static List<String> hitsFor(String question) {
+        if (!ASKING.toUri().getPath().equals(browser.run("return decodeURIComponent(location.pathname)"))) {
+            browser.open(ASKING.toUri() + "?find=broker");
+            browser.awaitText("#found a", "broker");
+        }
+        return strings("""
+            const [field, found] = document.querySelectorAll('#search, #found');
+            const shown = new Promise(done => new MutationObserver(done).observe(found, {childList: true}));
+            field.value = arguments[0];
+            field.dispatchEvent(new Event('input'));
+            return shown.then(() => [...found.querySelectorAll('a')].map(a => a.href));""", question);
+    }
+
     private static WebElement focused() {
         return (WebElement) browser.run("return document.activeElement");
     }
@@ -337,8 +359,8 @@ class ReadingTest {
         return strings("return [...document.querySelectorAll('[id^=must-]')].filter(a => a.offsetParent).map(a => a.id)");
     }
 
-    private static List<String> strings(String script) {
-        return ((List<?>) browser.run(script)).stream().map(String::valueOf).toList();
+    private static List<String> strings(String script, Object... arguments) {
+        return ((List<?>) browser.run(script, arguments)).stream().map(String::valueOf).toList();
     }
 
     private static void eventually(Runnable assertion) {
