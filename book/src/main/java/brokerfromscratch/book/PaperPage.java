@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glossary glossary) {
     private static final Pattern FENCE = Pattern.compile("-{4,}|\\.{4,}");
     private static final Pattern ANCHOR =
-        Pattern.compile("\\[\\[([a-z][^]]*)]]|(?<=^\\[|^\\[\\.your-turn)#([a-zA-Z][a-zA-Z0-9-]*)");
+        Pattern.compile("\\[\\[([a-z][^]]*)]]|(?<=^\\[|^\\[\\.[a-z-]{1,30})#([a-zA-Z][a-zA-Z0-9-]*)");
     private static final Pattern WITHIN = Pattern.compile("<<([a-zA-Z][a-zA-Z0-9-]*)(,[^>]*)?>>");
     private static final Pattern LINK = Pattern.compile("(xref|link):([^\\[\\s]+)\\[([^]]*)]");
     private static final Pattern CHAPTER_TITLE = Pattern.compile("(\\d\\d) .*");

@@ -49,6 +49,7 @@ class PaperPageTest {
         assertThat(paper("* [[inv-order]] *In order.* See <<inv-order>> and <<inv-order,there>>."))
             .isEqualTo("* [[p-04-wire-inv-order]] *In order.* See <<p-04-wire-inv-order>> and <<p-04-wire-inv-order,there>>.\n");
         assertThat(paper("[#tags]\n== Tags")).isEqualTo("[#p-04-wire-tags]\n== Tags\n");
+        assertThat(paper("[.question#why]")).isEqualTo("[.question#p-04-wire-why]\n");
         assertThat(paper("= 04 Wire")).isEqualTo("= 04 Wire\n:idprefix: p-04-wire-\n");
     }
 
