@@ -58,6 +58,14 @@ document.addEventListener('pointerup', () => {
   slider?.blur();
 });
 
+// A presenter's remote control sends these two keys, so even that slider doesn't get them.
+document.addEventListener('keydown', event => {
+  if (['PageDown', 'PageUp'].includes(event.key) && event.target instanceof HTMLInputElement) {
+    event.preventDefault();
+    event.target.blur();
+  }
+}, {capture: true});
+
 // A challenge or a player takes the space bar and the arrows while it has the focus. After a click, they belong to the deck.
 document.addEventListener('click', event => {
   const focused = /** @type {HTMLElement | null} */ (document.querySelector('.slides :focus:not(.menu *)'));

@@ -1,6 +1,6 @@
 // A hotspot is a button that lies over a thing in the picture, and opens its menu. The hotspots outlive the pictures, so that
 // neither the focus nor a click is lost when time goes on.
-import {button, find, partsOf} from './dom.js';
+import {element, find, partsOf} from './dom.js';
 import {Menu} from './menu.js';
 
 /** @import {Thing} from './answer.js' */
@@ -21,7 +21,7 @@ class Hotspots {
     this.screen = find(table, '.screen');
     this.menu = new Menu(table, onMove, onToggle);
     this.screen.addEventListener('click', ({target}) =>    // a link is longer than its hotspot
-      this.activate(/** @type {Element} */ (target).closest('[data-key]')?.getAttribute('data-key') ?? ''));
+      this.activate(/** @type {Element} */ (target).closest('[data-key]')?.getAttribute('data-key') ?? '', false));
   }
 
   /** @param {Thing[]} things */
@@ -45,20 +45,24 @@ class Hotspots {
 
   /** @param {string} key */
   add(key) {
-    const hotspot = button('', () => this.activate(key));
+    const hotspot = element('button', '');
+    hotspot.addEventListener('click', ({detail}) => this.activate(key, detail === 0));
     this.buttons.set(key, hotspot);
     return this.root.appendChild(hotspot);
   }
 
-  /** @param {string} key of a part of the picture, which may have no moves */
-  activate(key) {
+  /**
+   * @param {string} key of a part of the picture, which may have no moves
+   * @param {boolean} isByKeyboard
+   */
+  activate(key, isByKeyboard) {
     const thing = this.things.find(each => each.key === key);
     const hotspot = this.buttons.get(key);
     if (!thing || !hotspot) {
       return;
     }
     if (needsMenu(thing)) {
-      this.menu.toggle(thing, hotspot);
+      this.menu.toggle(thing, hotspot, isByKeyboard);
     } else {
       this.menu.choose(thing.offers[0]);
     }

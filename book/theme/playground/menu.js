@@ -8,7 +8,7 @@ const GAP_PX = 8;
 const RISE_PX = 20;
 
 class Menu {
-  /** @type {?{key: string, hotspot: HTMLElement}} null while it is closed */
+  /** @type {?{key: string, hotspot: HTMLElement, isByKeyboard: boolean}} null while it is closed */
   owner = null;
 
   /**
@@ -36,12 +36,13 @@ class Menu {
   /**
    * @param {Thing} thing
    * @param {HTMLElement} hotspot
+   * @param {boolean} isByKeyboard
    */
-  toggle(thing, hotspot) {
+  toggle(thing, hotspot, isByKeyboard) {
     const wasOpenHere = this.owner?.hotspot === hotspot;
     this.close();
     if (!wasOpenHere) {
-      this.owner = {key: thing.key, hotspot};
+      this.owner = {key: thing.key, hotspot, isByKeyboard};
       hotspot.ariaExpanded = 'true';
       this.root.hidden = false;
       this.show(thing);
@@ -50,10 +51,14 @@ class Menu {
     }
   }
 
+  /** The focus returns to the hotspot only if it came from there by keyboard. After a click, the space bar belongs to the page. */
   close() {
     if (this.owner) {
       this.owner.hotspot.ariaExpanded = null;
       this.owner.hotspot.focus({preventScroll: true});
+      if (!this.owner.isByKeyboard) {
+        this.owner.hotspot.blur();
+      }
       this.owner = null;
       this.root.hidden = true;
       this.onToggle();
