@@ -30,6 +30,7 @@
       book/theme/search.js
       book/theme/search-text.js
       book/theme/playground.js
+      book/theme/playground/addresses.js
       book/theme/playground/answer.js
       book/theme/playground/board.js
       book/theme/playground/dom.js
@@ -38,6 +39,7 @@
       book/theme/playground/hotspots.js
       book/theme/playground/menu.js
       book/theme/playground/outcome.js
+      book/theme/playground/own-games.js
       book/theme/playground/tabs.js
       book/theme/playground/wins.js
       slides/theme/breaks.js

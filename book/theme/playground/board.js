@@ -4,15 +4,23 @@ import {Drawers} from './drawers.js';
 import {Game, isWon} from './game.js';
 import {Hotspots} from './hotspots.js';
 import {Outcome} from './outcome.js';
+import {saveOwnGame} from './own-games.js';
 import {saveWin} from './wins.js';
 
 /**
  * @import {Answer, Frame} from './answer.js'
- * @typedef {{showMine: (names: string) => void, showOnlySolutions: () => void}} Page
+ *
+ * @typedef {object} Page
+ * @property {(names: string) => void} showMine
+ * @property {() => void} showOnlySolutions
+ * @property {(board: Board) => void} keepGame keeps the board's game for a reload
+ * @property {(board: Board) => void} showAddress puts the board into the address bar
  */
 
 /** A board with this many pixels gets the wide picture. */
 const WIDE_PX = 620;
+
+const BORROWED_WIN = 'This game from a link reaches the goal. Start again to win it yourself.';
 
 const BOARD = `
   <details class="mine" hidden><summary></summary>The sentences say only what happens, because your reasons may differ from ours.
@@ -72,7 +80,7 @@ class Board {
 
     /** @type {Game} */
     this.game = new Game(JSON.parse(root.dataset.start ?? ''), this);
-    this.shownAddress = this.game.start.address;
+    this.keptAddress = this.game.start.address;
     this.hotspots = new Hotspots(this.part('.table'), move => this.game.move(move), () => this.game.planStep());
     this.outcome = new Outcome(this.part('.outcome'), this.links, address => this.replay(address));
     this.drawers = new Drawers(root, address => this.replay(address), address => this.game.open(address));
@@ -108,7 +116,7 @@ class Board {
     this.onClick('.skip-ahead', () => this.game.skip());
     this.onClick('.slow', () => this.toggleSlow());
     this.onClick('.hint', () => this.showHint());
-    this.onClick('.show-solution', () => this.showSolution(!this.root.classList.contains('shows-solution')));
+    this.onClick('.show-solution', () => this.toggleSolution());
     this.onClick('.share', () => this.copyLink());
     this.root.addEventListener('pointerenter', () => this.game.wake(), {once: true});
     this.root.addEventListener('focusin', () => this.game.wake(), {once: true});
@@ -151,6 +159,7 @@ class Board {
   }
 
   async copyLink() {
+    this.keepGame();
     try {
       await navigator.clipboard.writeText(new URL(`#${this.game.answer.address}`, location.href).href);
       this.part('.share').textContent = 'Copied';
@@ -167,12 +176,22 @@ class Board {
     advice.scrollIntoView({block: 'nearest'});
   }
 
+  get showsSolution() {
+    return this.root.classList.contains('shows-solution');
+  }
+
+  toggleSolution() {
+    this.showSolution(!this.showsSolution);
+    this.page.showAddress(this);
+  }
+
   /** @param {boolean} isShown */
   showSolution(isShown) {
     this.root.classList.toggle('shows-solution', isShown || !this.hasBrokers);
     this.part('.show-solution').ariaExpanded = String(isShown);
     this.part('.show-solution').textContent = isShown ? 'Back to my game' : 'Solution';
     this.hotspots.show(this.game.answer.things);
+    this.game.planStep();
   }
 
   // ---- what the page tells each board ----
@@ -208,12 +227,17 @@ class Board {
   // ---- the View of the game ----
 
   holdsTime() {
-    return this.root.hidden === true || this.hotspots.menu.isOpen;
+    return this.root.hidden === true || this.showsSolution || this.hotspots.menu.isOpen;
   }
 
   onWin() {
     this.part('.advice').replaceChildren();
     this.revealOutcome();
+  }
+
+  /** @param {Answer} answer */
+  onResume(answer) {
+    this.keptAddress = answer.address;
   }
 
   /** @param {string} names */
@@ -258,7 +282,9 @@ class Board {
     this.hotspots.show(answer.things);
     this.showVerdict(answer);
     this.drawers.show(answer);
-    this.writeAddress(answer);
+    if (answer.address !== this.keptAddress && this.isWorthKeeping(answer)) {
+      this.keepGame();
+    }
     if (hadFocus && !this.hasFocus()) {                    // the button that had it is gone
       this.focusOn('.outcome button', '.is-guided .main', '.is-guided .skip-ahead');
     }
@@ -270,7 +296,7 @@ class Board {
   showVerdict(answer) {
     const {verdict, mine} = answer;
     const isOthersWin = verdict && isWon(answer) && this.game.isBorrowed;
-    this.outcome.show(isOthersWin ? {...verdict, title: 'The moves in this link reach the goal.'} : verdict);
+    this.outcome.show(isOthersWin ? {...verdict, title: BORROWED_WIN} : verdict);
     if (isWon(answer) && !isOthersWin && !mine) {
       saveWin(this.name);
     }
@@ -297,25 +323,20 @@ class Board {
   }
 
   /**
-   * Puts the game into the address of the page, unless only time has passed.
+   * Returns false while time merely ticks on, because browsers limit how often a page may change its address.
    * @param {Answer} answer
    */
-  writeAddress(answer) {
-    const {address, isNews, isQuiet} = answer;
-    const hasChanged = address !== this.shownAddress && (isNews || isQuiet || isWon(answer));
-    this.shownAddress = address;
-    if (hasChanged && this.hasAddress && !this.root.hidden) {
-      this.putIntoHistory(address);
-      this.part('.share').textContent = 'Copy link';
-    }
+  isWorthKeeping(answer) {
+    return answer.isNews || answer.isQuiet || isWon(answer) || this.game.isPaused;
   }
 
-  /**
-   * The entry's state survives a reload, but isn't part of a link. So it tells the reader's own game from somebody else's.
-   * @param {string} address
-   */
-  putIntoHistory(address) {
-    history.replaceState({ownGame: this.game.isBorrowed ? '' : address}, '', `#${address}`);
+  keepGame() {
+    this.keptAddress = this.game.answer.address;
+    if (!this.game.isBorrowed) {
+      saveOwnGame(this.keptAddress);
+    }
+    this.page.keepGame(this);
+    this.part('.share').textContent = 'Copy link';
   }
 
   // ---- focus and size ----
@@ -341,7 +362,7 @@ class Board {
   /** Draws the picture that fits the board's width. A hidden picture cannot be measured, so a board that appears needs this. */
   fitPicture() {
     this.drawnWidth = this.root.offsetWidth;
-    this.isWide = this.drawnWidth >= WIDE_PX;
+    this.isWide = this.drawnWidth >= WIDE_PX || !this.hasAddress;      // the notes window previews a hidden slide
     this.root.classList.toggle('is-wide', this.isWide);
     this.part('.screen').replaceChildren();
     this.show(this.game.answer);

@@ -1,4 +1,5 @@
 // One game: it asks the brokers for the result of each move, and lets time pass at a pace at which one can read.
+import {isOwnGame} from './own-games.js';
 
 /**
  * @import {Answer, Frame} from './answer.js'
@@ -9,6 +10,7 @@
  * @property {(message: string) => void} showTrouble
  * @property {() => void} revealOutcome
  * @property {() => void} onWin
+ * @property {(answer: Answer) => void} onResume is called before a resumed game is shown
  * @property {(names: string) => void} onMine the brokers run the reader's own code
  * @property {() => void} onNoBrokers
  * @property {() => boolean} holdsTime true while the reader is not watching, for example because a menu is open
@@ -25,6 +27,9 @@ const PACES = {
 /** How long a second is shown in which the reader may have to act, although nothing happens. */
 const MAJOR_TICK_MS = 900;
 
+/** Matches the address of a game in which nothing has happened but the passing of time. */
+const WITHOUT_MOVES = /&moves=(?:(?:step\d*|wait),?)*$/;
+
 class Game {
   /**
    * A pause at a win lasts only until the next request.
@@ -33,7 +38,7 @@ class Game {
   clock = 'running';
   isSlow = false;
   isInFilm = false;
-  /** True from the opening of a link until the reader makes a move before the goal is reached. Such a win isn't theirs. */
+  /** True from the opening of somebody else's game until it has no moves left. A win in between isn't the reader's. */
   isBorrowed = false;
   /** The timer of the next step, or of a film's next frame. */
   timer = 0;
@@ -65,7 +70,6 @@ class Game {
 
   /** @param {string} word */
   move(word) {
-    this.isBorrowed &&= word === 'step' || word === 'next' || isWon(this.answer);
     this.ask(() => `${this.answer.address},${word}`, answer => this.arrive(answer));
   }
 
@@ -79,13 +83,25 @@ class Game {
     this.ask(() => address, answer => this.stopAt(answer));
   }
 
+  /** @param {string} address of a game that anybody may have begun */
+  openLink(address) {
+    this.ask(() => address, answer => {
+      this.isBorrowed = !isOwnGame(answer.address);
+      this.stopAt(answer);
+    });
+  }
+
   /**
-   * @param {string} address
-   * @param {boolean} isOwn true if the reader has played this game, and has only reloaded the page or come back to it
+   * Like `openLink`, but the reader may be looking elsewhere, so a win isn't announced again.
+   * @param {string} address of a game that this board has shown before
    */
-  openLink(address, isOwn) {
-    this.isBorrowed = !isOwn && (this.isBorrowed || address !== this.answer.address);
-    this.open(address);
+  resume(address) {
+    this.ask(() => address, answer => {
+      this.isBorrowed = !isOwnGame(answer.address);
+      this.answer = answer;
+      this.view.onResume(answer);
+      this.stopAt(answer);
+    });
   }
 
   undo() {
@@ -180,6 +196,7 @@ class Game {
       this.clock = 'paused at win';
     }
     this.answer = answer;
+    this.isBorrowed &&= !WITHOUT_MOVES.test(answer.address);
     this.isInFilm = false;
     this.view.show(answer);
     if (isJustWon) {

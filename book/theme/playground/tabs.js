@@ -46,9 +46,7 @@ class Tabs {
   /** @param {Board} board */
   onClick(board) {
     this.choose(board);
-    if (board.hasAddress) {
-      board.putIntoHistory(board.address());
-    }
+    board.page.showAddress(board);
   }
 
   /** @param {Board} chosen */

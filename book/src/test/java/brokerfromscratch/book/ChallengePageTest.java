@@ -29,15 +29,21 @@ class ChallengePageTest {
     private static final String SHOWN = ".challenge:not([hidden]) ";
     private static final String ASKING_ENGINE =
         "window.asked = []; window.playgroundEngine = text => new Promise(answer => asked.push({text, answer}))";
+    private static final String ANSWER = "asked.shift().answer(arguments[0]); await new Promise(done => setTimeout(done)); ";
+    private static final String BORROWED_WIN = "This game from a link reaches the goal";
 
     @TempDir
     private static Path profile;
+    /** A copy of the site whose pages ask this test from their first request on, so they can be reloaded. */
+    @TempDir
+    private static Path askingSite;
     private static Browser browser;
     private final Playground playground = new Playground();
 
     @BeforeAll
     static void start() throws IOException {
         browser = Browser.withWindow(profile, 390, 664);
+        Files.writeString(copyWithoutBrokers(askingSite).resolveSibling("engine.js"), ASKING_ENGINE);
     }
 
     @AfterEach
@@ -94,7 +100,7 @@ class ChallengePageTest {
         browser.run("location.hash = 'challenge=one-kill&moves=kill-2,send'");
         await(".prompt", "Time stands still");
         press(".skip-ahead");
-        await(".outcome", "The moves in this link reach the goal");
+        await(".outcome", BORROWED_WIN);
         assertThat(List.of(".board .screen", ".outcome")).allMatch(part -> isInView(SHOWN + part));
 
         press(".outcome a");
@@ -121,7 +127,7 @@ class ChallengePageTest {
     void borrowedWin() {
         open("playground.html", "body");
         browser.run("location.hash = 'challenge=twice&moves=lose-response,send,wait'");
-        await(".outcome", "The moves in this link reach the goal");
+        await(".outcome", BORROWED_WIN);
 
         browser.run("['one-kill', 'twice'].forEach(name => document.querySelector(`.tabs [data-name=${name}]`).click())");
 
@@ -130,22 +136,76 @@ class ChallengePageTest {
     }
 
     @Test
-    @DisplayName("is still the reader's own after a reload, so the win that follows is saved")
-    void reload(@TempDir Path copy) throws IOException {
-        Files.writeString(copyWithoutBrokers(copy).resolveSibling("engine.js"), ASKING_ENGINE);    // it survives the reload
-        browser.open(copy.resolve("playground.html"), "body");
-        browser.run("localStorage.removeItem('playground-won-one-kill'); location.hash = 'challenge=one-kill&moves=kill-2'");
-        await(".sentence", "kill");
-        press(".main");
-        await(".sentence", "The producer sends");
+    @DisplayName("isn't won by finishing somebody's game, but is the reader's own once all its moves are undone")
+    void finishedLink() {
+        openAsNewReader("challenge=twice&moves=lose-response");
+        await(".sentence", "The network will lose the next response");
+        sendAndSkip();
+        await(".outcome", BORROWED_WIN);
+        assertThat(savedWin("twice")).isNull();
 
-        browser.run("window.isOld = true; location.reload()");
-        Browser.eventually(() -> assertThat(browser.run("return !window.isOld && document.readyState")).isEqualTo("complete"));
+        click(".undo", ".undo");
+        assertThat(hashAfterAnswers()).endsWith("moves=");
+        choose("lose-response");
+        sendAndSkip();
+
+        await(".outcome", "You did it");
+        assertThat(savedWin("twice")).isEqualTo("yes");
+    }
+
+    @Test
+    @DisplayName("keeps its game in the address during a look at the solution, and is still the reader's own in another tab")
+    void solutionAndOtherTab() {
+        openAsNewReader("challenge=twice");
+        choose("lose-response");
+        click(".show-solution", ".player .next");
+        var address = hashAfterAnswers();
+        assertThat(address).contains("moves=lose-response");
+
+        browser.open("about:blank");                       // like a new tab, the next entry of the history has no state
+        browser.open(askingSite.resolve("playground.html").toUri() + address);
+        await(".sentence", "The network will lose the next response");
+        sendAndSkip();
+
+        await(".outcome", "You did it");
+        assertThat(savedWin("twice")).isEqualTo("yes");
+    }
+
+    @Test
+    @DisplayName("keeps a game that the address doesn't show, through somebody's link and Back, and through a reload")
+    void gameBesideTheAddress() {
+        openAsNewReader("challenge=twice");
+        choose("lose-response");
+        browser.run("document.querySelector('.tabs [data-name=one-kill]').click()");
+        browser.run("location.hash = 'challenge=twice&moves=send,wait'");
+        await(".outcome", "Not yet");
+        browser.back();
+        await(".kicker", "Too careful");
+        browser.run("location.hash = 'kafka'");
+        hashAfterAnswers();
+
+        BrowserWindows.reload(browser);
+
+        await(".sentence", "The network will lose the next response");
+        assertThat(hashAfterAnswers()).isEqualTo("#kafka");
+        sendAndSkip();
+        await(".outcome", "You did it");
+    }
+
+    @Test
+    @DisplayName("goes on with a game as a reader's browser has stored it")
+    void storedGame() {
+        openAsNewReader("kafka");
+        browser.run("""
+            localStorage.setItem('playground-own-one-kill',
+              'challenge=one-kill&seed=1&moves=kill-2\\nchallenge=one-kill&seed=1&moves=kill-2,send');
+            history.replaceState({games: {'3 one-kill': 'challenge=one-kill&seed=1&moves=kill-2,send'}}, '')""");
+
+        BrowserWindows.reload(browser);
         await(".prompt", "Time stands still");
         press(".skip-ahead");
 
         await(".outcome", "You did it");
-        assertThat(browser.run("return localStorage.getItem('playground-won-one-kill')")).isEqualTo("yes");
     }
 
     @Test
@@ -194,13 +254,16 @@ class ChallengePageTest {
     void addresses() {
         open("playground.html", "body");
         browser.run("location.hash = 'challenge=twice&moves=lose-response,send,wait'");
-        await(".outcome", "The moves in this link reach the goal");
+        await(".outcome", BORROWED_WIN);
         press(".undo");
         await(".sentence", "The network will lose the next response");
 
         browser.run("location.hash = 'challenge=twice&moves=<i id=intruder>'");
         await(".trouble", "a move that does not exist");
         assertThat(browser.texts("#intruder")).isEmpty();
+
+        browser.run("location.hash = 'challenge=thrice&moves=send'");
+        browser.awaitText(".challenges > [role=alert]", "names a challenge that this page doesn’t have");
     }
 
     @Test
@@ -247,6 +310,17 @@ class ChallengePageTest {
         return found;
     }
 
+    /** Opens the playground in a browser that has stored no game and no win. */
+    private static void openAsNewReader(String address) {
+        browser.open("about:blank");                       // a new anchor alone wouldn't load the page again
+        browser.open(askingSite.resolve("playground.html").toUri() + "#" + address);
+        browser.run("localStorage.clear()");
+    }
+
+    private static Object savedWin(String name) {
+        return browser.run("return localStorage.getItem('playground-won-' + arguments[0])", name);
+    }
+
     private static boolean isInView(String selector) {
         return (Boolean) browser.run("""
             const {top, bottom, left, right} = document.querySelector(arguments[0]).getBoundingClientRect();
@@ -262,14 +336,44 @@ class ChallengePageTest {
         ((WebElement) browser.run("return document.querySelector(arguments[0])", SHOWN + button)).sendKeys(Keys.ENTER);
     }
 
+    private static void click(String... buttons) {
+        browser.run("arguments[1].forEach(button => document.querySelector(arguments[0] + button).click())", SHOWN,
+            List.of(buttons));
+    }
+
+    /** Stops time, and makes a move from whichever menu has it. */
+    private void choose(String move) {
+        browser.run("""
+            const board = document.querySelector(arguments[0]);
+            board.matches('.is-paused') || board.querySelector('.pause').click();
+            [...board.querySelectorAll('.hotspots button')].map(hotspot => hotspot.click() ?? board.querySelector(arguments[1]))
+              .find(item => item).click()""", SHOWN, ".menu [value=" + move + "]");
+        assertThat(hashAfterAnswers()).endsWith(move);
+    }
+
+    private void sendAndSkip() {
+        click(".main");
+        await(".sentence", "The producer sends");
+        click(".skip-ahead");
+    }
+
+    private String hashAfterAnswers() {
+        return answerAndRead("location.hash");
+    }
+
     /** Answers requests until this part of the challenge has this text. */
     private void await(String part, String text) {
-        Browser.eventually(() -> {
-            if (browser.run("return asked[0]?.text") instanceof String request) {
-                browser.run("asked.shift().answer(arguments[0])", playground.answer(request));
-            }
-            assertThat(browser.run("return document.querySelector(arguments[0]).textContent", SHOWN + part)).asString()
-                .contains(text);
-        });
+        Browser.eventually(() ->
+            assertThat(answerAndRead("document.querySelector('" + SHOWN + part + "').textContent")).contains(text));
+    }
+
+    /** Answers the requests that are waiting, and those that follow immediately, and then evaluates an expression in the page. */
+    private String answerAndRead(String expression) {
+        var script = "return [asked[0]?.text, " + expression + "]";
+        var seen = (List<?>) browser.run(script);
+        while (seen.getFirst() instanceof String request) {
+            seen = (List<?>) browser.run(ANSWER + script, playground.answer(request));
+        }
+        return (String) seen.getLast();
     }
 }

@@ -127,10 +127,10 @@ class Player {
     }
   }
 
-  /** The address of a step is `#ID/RUN/STEP`, counted from 1. */
+  /** The address of a step is `#ID/RUN/STEP`, counted from 1. A solution leaves the address to a game that has begun. */
   writeAddress() {
-    if (this.figure.id) {
-      history.replaceState(null, '', `#${this.figure.id}/${this.run + 1}/${this.step + 1}`);
+    if (this.figure.id && !this.figure.closest('.challenge.is-live:not(.is-untouched)')) {
+      history.replaceState(history.state, '', `#${this.figure.id}/${this.run + 1}/${this.step + 1}`);
     }
   }
 
