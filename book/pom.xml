@@ -44,6 +44,7 @@
       book/theme/playground/wins.js
       slides/theme/breaks.js
       slides/theme/deck.js
+      slides/theme/mirror.js
       slides/theme/recordings.js</player.scripts>
   </properties>
 

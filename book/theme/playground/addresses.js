@@ -14,7 +14,8 @@ const OF_BOARD = /^(?:challenge=|solution-)([\w-]*)/;
 class Addresses {
   /** @type {Record<string, string>} */
   games = {};
-  notice = Object.assign(element('p', 'unknown-link', 'This link names a challenge that this page doesn’t have.'), {role: 'alert'});
+  notice = Object.assign(element('p', 'unknown-link', 'This link names a challenge that this page doesn’t have.'),
+    {role: 'alert'});
 
   /**
    * @param {Board[]} boards

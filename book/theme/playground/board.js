@@ -362,7 +362,7 @@ class Board {
   /** Draws the picture that fits the board's width. A hidden picture cannot be measured, so a board that appears needs this. */
   fitPicture() {
     this.drawnWidth = this.root.offsetWidth;
-    this.isWide = this.drawnWidth >= WIDE_PX || !this.hasAddress;      // the notes window previews a hidden slide
+    this.isWide = this.drawnWidth >= WIDE_PX || !this.hasAddress;      // a preview shows a hidden slide
     this.root.classList.toggle('is-wide', this.isWide);
     this.part('.screen').replaceChildren();
     this.show(this.game.answer);

@@ -51,7 +51,7 @@ class Menu {
     }
   }
 
-  /** The focus returns to the hotspot only if it came from there by keyboard. After a click, the space bar belongs to the page. */
+  /** The focus returns to the hotspot only if it came from there by keyboard. After a click, Space belongs to the page. */
   close() {
     if (this.owner) {
       this.owner.hotspot.ariaExpanded = null;

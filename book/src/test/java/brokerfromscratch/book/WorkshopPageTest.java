@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -27,6 +28,22 @@ class WorkshopPageTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path DECKS = ROOT.resolve("book/target/site/slides");
     private static final String CHALLENGE = "first-kill-common";
+    private static final int KEYS_PER_SCRIPT = 25;
+
+    /** Describes the slide before each press of the right arrow. A request to the driver for each key would take minutes. */
+    private static final String PRESS_RIGHT = """
+        const slides = [];
+        while (slides.length < arguments[0]) {
+          const slide = Reveal.getCurrentSlide();
+          for (let frames = slide.querySelector('.challenges') ? 3 : 0; frames > 0; frames--) {
+            await new Promise(requestAnimationFrame);      // a board draws itself after it has appeared
+          }
+          const lacksEnd = slide.matches('.pause') && !slide.querySelector('time').textContent.startsWith(', until ');
+          slides.push({id: slide.id, height: slide.scrollHeight, lacksEnd});
+          document.body.dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowRight', keyCode: 39, bubbles: true}));
+          await null;                                      // lets a recording follow its fragments
+        }
+        return slides""";
 
     private static Browser browser;
 
@@ -50,21 +67,25 @@ class WorkshopPageTest {
         var workshop = Workshop.read(ROOT, name, new Problems()).orElseThrow();
         var page = browser.open(DECKS.resolve(name + ".html"), "body").get(0);
         browser.awaitText(".ready .present h1", workshop.title());
+        browser.run("Reveal.configure({history: false})");        // Chromium refuses so many new addresses in a row
+        page.sendKeys(Keys.ARROW_RIGHT);
+        assertThat(browser.run("return Reveal.getCurrentSlide().id")).as("after a real key").isEqualTo("plan");
+        browser.run("Reveal.slide(0)");
 
         var seen = new LinkedHashSet<Object>();
-        for (int keys = browser.texts(".slides > section, .fragment").size(); keys > 0; keys--) {
-            var id = browser.run("return Reveal.getCurrentSlide().id");
-            seen.add(id);
-            Browser.eventually(() -> assertThat(browser.run("return Reveal.getCurrentSlide().scrollHeight"))
-                .as("height of %s", id).isEqualTo(720L));
-            page.sendKeys(Keys.ARROW_RIGHT);
+        for (int keys = browser.texts(".slides > section, .fragment").size(); keys > 0; keys -= KEYS_PER_SCRIPT) {
+            for (var each : (List<?>) browser.run(PRESS_RIGHT, Math.min(keys, KEYS_PER_SCRIPT))) {
+                var slide = (Map<?, ?>) each;
+                seen.add(slide.get("id"));
+                assertThat(slide.get("height")).as("height of %s", slide.get("id")).isEqualTo(720L);
+                assertThat(slide.get("lacksEnd")).as("%s is a break without its end", slide.get("id")).isEqualTo(false);
+            }
         }
 
         assertThat(seen).hasSameSizeAs(browser.texts(".slides > section")).startsWith("welcome", "plan").endsWith("end")
             .containsSequence((Object[]) someSlides.split(" "));
         assertThat(browser.run("return Reveal.getSlides().reduce((sum, slide) => sum + slide.dataset.timing / 60, 0)"))
             .isEqualTo(workshop.parts().stream().mapToLong(Workshop.Part::minutes).sum());
-        assertThat(browser.texts(".pause time")).allMatch(time -> time.startsWith(", until "));
         assertThat(browser.run("return document.querySelector('.plan time').textContent")).isEqualTo("09:00");
         assertThat(browser.errors()).isEmpty();
     }
@@ -140,6 +161,69 @@ class WorkshopPageTest {
         browser.awaitText("section.present .main", "Kill broker 1");
     }
 
+    @Test
+    @DisplayName("has one game for the projector and the notes window, which a reload of the projector keeps")
+    void notesWindow() {
+        openSlideWith(".challenge");
+        browser.click("section.present .pause");
+
+        try (var notes = BrowserWindows.openNotes(browser)) {
+            notes.onSlide(() -> {
+                browser.awaitText("section.present .pause", "Play");
+                browser.click("section.present .main");
+            });
+            browser.awaitText("section.present .sentence", "The producer sends");
+
+            BrowserWindows.reload(browser);
+            browser.awaitText("section.present .sentence", "The producer sends");
+            browser.click("section.present .show-solution");
+            notes.onSlide(() -> browser.click("section.present .player .next"));
+            browser.awaitText("section.present .count", "2 of ");
+        }
+    }
+
+    @Test
+    @DisplayName("keeps the end of a break through a reload and a look at the next slide, until its time is clicked")
+    void endOfBreak() {
+        browser.open(DECKS.resolve("storage.html").toUri() + "#/break-2");
+        browser.awaitText(".present time", "until");
+        browser.run("sessionStorage.setItem(`break-start ${location.pathname}#break-2`, Date.now() - 5 * 60_000)");
+        var fromNow = browser.texts(".present time");
+
+        BrowserWindows.reload(browser);
+        browser.awaitText(".present time", "until");
+        var kept = browser.texts(".present time");
+        browser.run("Reveal.next(); Reveal.prev()");
+
+        assertThat(browser.texts(".present time")).isEqualTo(kept).isNotEqualTo(fromNow);
+        browser.run("document.querySelector('.present time').click()");
+        assertThat(browser.texts(".present time")).isNotEqualTo(kept);
+    }
+
+    @Test
+    @DisplayName("keeps the step of a recording through a reload, and gives a slide's number a ground that no command hides")
+    void stepAndNumber() {
+        openSlideWith(".recording > .fragment");
+        browser.run("Reveal.navigateFragment(1)");
+
+        BrowserWindows.reload(browser);
+
+        browser.awaitText(".ready .present .count", "3 of ");
+        assertThat(browser.run("return getComputedStyle(document.querySelector('.slide-number')).backgroundColor"))
+            .isEqualTo(browser.run("return getComputedStyle(document.body).backgroundColor"));
+    }
+
+    @Test
+    @DisplayName("turns the page with the space bar after Escape has closed a menu that a click opened")
+    void spaceAfterMenu() {
+        openSlideWith(".challenge");
+        browser.click("section.present .hotspots [aria-haspopup]");
+
+        browser.actions().sendKeys(Keys.ESCAPE, Keys.SPACE).perform();
+
+        assertThat(browser.texts("section.present .challenge, .menu:not([hidden])")).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"MOUSE, 0, ARROW_RIGHT", "MOUSE, -200, PAGE_DOWN", "TOUCH, 0, PAGE_DOWN"})
     @DisplayName("turns the page with a key after a click, a drag or a tap on a solution's slider")
@@ -181,7 +265,7 @@ class WorkshopPageTest {
     }
 
     @Test
-    @DisplayName("leaves the arrow keys to a slider that was reached with Tab")
+    @DisplayName("leaves the arrow keys to a slider that was reached with Tab, but not Page Down")
     void sliderByKeyboard() {
         var slider = openSolution();
         browser.run("arguments[0].previousElementSibling.focus()", slider);
@@ -190,6 +274,11 @@ class WorkshopPageTest {
 
         assertThat(slider.getDomProperty("value")).isEqualTo("2");
         assertThat(browser.run("return Reveal.getCurrentSlide().id")).isEqualTo(CHALLENGE);
+
+        browser.actions().sendKeys(Keys.PAGE_DOWN).perform();
+
+        assertThat(slider.getDomProperty("value")).isEqualTo("2");
+        assertThat(browser.run("return Reveal.getCurrentSlide().id")).isNotEqualTo(CHALLENGE);
     }
 
     @Test
@@ -202,6 +291,13 @@ class WorkshopPageTest {
 
         Browser.eventually(() -> assertThat(slider.getDomProperty("value")).isNotEqualTo("0"));
         assertThat(browser.run("return Reveal.getCurrentSlide().id")).isEqualTo(CHALLENGE);
+    }
+
+    /** Opens a small deck at its first slide with such an element. */
+    private static void openSlideWith(String selector) {
+        browser.open(DECKS.resolve("20-idempotence.html"), "body");
+        browser.awaitText(".ready .present h1", "");
+        browser.run("Reveal.slide(Reveal.getSlides().findIndex(slide => slide.querySelector(arguments[0])))", selector);
     }
 
     /** Shows a challenge's solution, and returns its slider. */
