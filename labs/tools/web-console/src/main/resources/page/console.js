@@ -4,7 +4,6 @@ import {showMarks} from './graphs.js';
 import {queue} from './queues.js';
 import * as views from './views.js';
 
-const SHOWN_RECORDS = 100;
 const CHANGES = ['write', 'set', 'reset', 'delete', 'traffic'];
 const $ = id => document.getElementById(id);
 const chosen = name => new URLSearchParams(location.hash.slice(1)).get(name);
@@ -14,7 +13,6 @@ let stream;
 let view;
 const defaults = {};
 let topic = '';
-let lines = [];
 let page = 0;
 let settingsTimer;
 
@@ -49,22 +47,32 @@ function listen() {
   }
   stream = new EventSource('changes?' + new URLSearchParams({topic, records: tab() === 'records'}));
   const on = (name, handle) => stream.addEventListener(name, event => handle(JSON.parse(event.data)));
-  let topicId;
+  show($('records'));
   on('view', latest => {
+    forgetWhatIsReplaced(latest);
     view = latest;
-    topicId ??= view.topicId;                              // it changes if the topic is deleted, or the cluster is another
-    topic === wantedTopic() && topicId === view.topicId ? render() : listen();
+    topic === wantedTopic() ? render() : listen();
   });
-  on('records', arrived => showRecords(
-    [...new Map([...lines, ...arrived].map(line => [`${line.partition} ${line.offset}`, line])).values()]));
-  on('problem', problem => say(problem.text, 'error'));
-  stream.onopen = () => {
-    $('offline').hidden = true;
-    showRecords([]);
-  };
+  on('records', newest => show($('records'), views.records(newest)));
+  stream.onopen = () => $('offline').hidden = true;
   stream.onerror = () => $('offline').hidden = false;
   if (tab() === 'topics' && topic) {
     watchSettings();
+  }
+}
+
+/**
+ * Removes the message and the settings of a cluster or a topic that is gone. On Topics, the message may be about that very change.
+ * @param {{clusterId: string, topicId: string}} latest
+ */
+function forgetWhatIsReplaced(latest) {
+  const isOtherCluster = view && view.clusterId !== latest.clusterId;
+  const isOtherTopic = view && view.topicId !== latest.topicId;
+  if (isOtherTopic) {
+    show($('settings'));
+  }
+  if (isOtherCluster || isOtherTopic && tab() !== 'topics') {
+    say('');
   }
 }
 
@@ -89,7 +97,7 @@ function render() {
   show($('queues'), tab() === 'groups' && view.queues.map(queue));
   show($('description'), views.description(view, topic));
   $('existing').hidden = !exists();
-  $('create').elements.replicas.defaultValue ||= Math.min(3, view.nodes.length);
+  propose($('create').elements.replicas, String(Math.min(3, view.nodes.length)));
   const before = list.parentNode.textContent;
   show($('alerts'), views.alerts(view));
   show(list, views.events(view));
@@ -107,10 +115,15 @@ function select(list, value) {
   }
 }
 
-/** Records arrive partition by partition, so they are sorted by time. Those that were there before the page count as older. */
-function showRecords(all) {
-  lines = all.sort((a, b) => b.old - a.old || a.timeMs - b.timeMs || a.offset - b.offset).slice(-SHOWN_RECORDS);
-  show($('records'), views.records(lines));
+/**
+ * Changes what a field shows until the user types into it.
+ * @param {HTMLInputElement} field
+ * @param {string} value
+ */
+function propose(field, value) {
+  if (field.defaultValue !== value) {
+    field.defaultValue = value;
+  }
 }
 
 /** Asks repeatedly, because a change takes a moment to reach all brokers, and other tools can change settings, too. */

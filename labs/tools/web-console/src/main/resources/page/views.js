@@ -1,4 +1,4 @@
-// Turns what the server sends (Console.View, RecordFeed.Line, Topics.Setting) into elements.
+// Turns what the server sends (Console.View, RecordFeed.Newest, Topics.Setting) into elements.
 import {h} from './dom.js';
 
 const PARTITIONS_ON_A_PAGE = 24;
@@ -148,10 +148,13 @@ function group({name, state, coordinator, members, positions}, monitors) {
     positions.length > POSITIONS_OF_A_GROUP && note(`and ${count(positions.length - POSITIONS_OF_A_GROUP, 'more partition')}`));
 }
 
-export function records(lines) {
-  return lines.length ? table(['Partition', 'Offset', 'Key', 'Value'],
-    lines.map(line => [line.partition, number(line.offset), preview(line.key), [MARKS[line.mark]?.(), preview(line.value)]]).reverse())
-    : note('Waiting for records. They appear here as they arrive, the newest first.');
+const cellsOf = line => [line.partition, number(line.offset), preview(line.key), [MARKS[line.mark]?.(), preview(line.value)]];
+
+/** @param {{lines: object[], problems: string[]}} newest */
+export function records({lines, problems}) {
+  return [h('div', problems.map(text => h('p.warm', text))),
+    lines.length > 0 ? table(['Partition', 'Offset', 'Key', 'Value'], lines.map(cellsOf))
+      : problems.length === 0 && note('Waiting for records. They appear here as they arrive, the newest first.')];
 }
 
 function preview(field) {

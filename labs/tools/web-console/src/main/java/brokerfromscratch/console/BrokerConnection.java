@@ -3,6 +3,7 @@ package brokerfromscratch.console;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData.PartitionData;
@@ -32,6 +34,8 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -52,6 +56,7 @@ import org.apache.kafka.common.utils.internals.LogContext;
 final class BrokerConnection implements AutoCloseable {
     private static final short METADATA_VERSION = 10;                // has the ids of topics; the small broker stops earlier
     private static final short LIST_OFFSETS_VERSION = 5;
+    private static final short FETCH_VERSION = 10;                   // has zstd, and never redirects to a follower
     private static final int WAIT_MS = 1_000;
     private static final int SOCKET_TIMEOUT_MS = 30_000;
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
@@ -97,12 +102,31 @@ final class BrokerConnection implements AutoCloseable {
 
     /** Returns where these partitions end for a consumer. Only their leader answers this. */
     Map<TopicPartition, Long> highWatermarks(List<TopicPartition> partitions) {
-        return ends(ListOffsetsRequest.CONSUMER_REPLICA_ID, partitions);
+        return offsets(ListOffsetsRequest.CONSUMER_REPLICA_ID, ListOffsetsRequest.LATEST_TIMESTAMP, partitions);
+    }
+
+    /** Returns where these partitions begin. Only their leader answers this. */
+    Map<TopicPartition, Long> logStartOffsets(List<TopicPartition> partitions) {
+        return offsets(ListOffsetsRequest.CONSUMER_REPLICA_ID, ListOffsetsRequest.EARLIEST_TIMESTAMP, partitions);
     }
 
     /** Returns where this broker's own copies end, whether it leads or follows. */
     Map<TopicPartition, Long> logEndOffsets(List<TopicPartition> partitions) {
-        return partitions.isEmpty() ? Map.of() : ends(ListOffsetsRequest.DEBUGGING_REPLICA_ID, partitions);
+        return partitions.isEmpty() ? Map.of()
+            : offsets(ListOffsetsRequest.DEBUGGING_REPLICA_ID, ListOffsetsRequest.LATEST_TIMESTAMP, partitions);
+    }
+
+    /** Fetches from these offsets, by partition, without waiting for new records. It includes uncommitted ones. */
+    List<FetchResponseData.PartitionData> fetch(String topic, Map<Integer, Long> offsets, int maxBytes) {
+        if (offsets.isEmpty()) {
+            return List.of();
+        }
+        var asked = new LinkedHashMap<TopicPartition, FetchRequest.PartitionData>();
+        offsets.forEach((partition, offset) -> asked.put(new TopicPartition(topic, partition), new FetchRequest.PartitionData(
+            Uuid.ZERO_UUID, offset, FetchRequest.INVALID_LOG_START_OFFSET, maxBytes, Optional.empty())));
+        return ask(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, asked).setMaxBytes(maxBytes).build(FETCH_VERSION))
+            .stream().flatMap(response -> ((FetchResponse) response).data().responses().stream())
+            .flatMap(found -> found.partitions().stream()).toList();
     }
 
     /** Returns what this broker has stored as the coordinator of a share group. With the leader epoch -1, it changes nothing. */
@@ -115,17 +139,17 @@ final class BrokerConnection implements AutoCloseable {
             .flatMap(topic -> topic.partitions().stream()).filter(found -> found.errorCode() == Errors.NONE.code()).findFirst();
     }
 
-    private Map<TopicPartition, Long> ends(int replicaId, List<TopicPartition> partitions) {
-        var latest = partitions.stream().collect(Collectors.toMap(each -> each, each -> new ListOffsetsPartition()
-            .setPartitionIndex(each.partition()).setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
+    private Map<TopicPartition, Long> offsets(int replicaId, long timestamp, List<TopicPartition> partitions) {
+        var asked = partitions.stream().collect(Collectors.toMap(each -> each, each -> new ListOffsetsPartition()
+            .setPartitionIndex(each.partition()).setTimestamp(timestamp)));
         var request = ListOffsetsRequest.Builder.forReplica(LIST_OFFSETS_VERSION, replicaId)
-            .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(latest)).build(LIST_OFFSETS_VERSION);
-        var ends = new HashMap<TopicPartition, Long>();
+            .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked)).build(LIST_OFFSETS_VERSION);
+        var offsets = new HashMap<TopicPartition, Long>();
         for (var topic : ask(request).map(response -> ((ListOffsetsResponse) response).topics()).orElse(List.of())) {
             topic.partitions().stream().filter(found -> found.errorCode() == Errors.NONE.code())
-                .forEach(found -> ends.put(new TopicPartition(topic.name(), found.partitionIndex()), found.offset()));
+                .forEach(found -> offsets.put(new TopicPartition(topic.name(), found.partitionIndex()), found.offset()));
         }
-        return ends;
+        return offsets;
     }
 
     private Optional<AbstractResponse> ask(AbstractRequest request) {

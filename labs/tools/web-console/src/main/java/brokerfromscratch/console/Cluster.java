@@ -36,6 +36,10 @@ record Cluster(String id, List<Node> nodes, SortedMap<String, List<Partition>> t
         return 2 * nodes.stream().filter(Node::answers).count() > nodes.size();
     }
 
+    Optional<Node> answeringLeader(Partition partition) {
+        return nodes.stream().filter(node -> node.id() == partition.leader() && node.answers()).findFirst();
+    }
+
     /** Returns the partitions in the order of their numbers; none if there is no such topic. */
     List<Partition> partitions(String topic) {
         return topics.getOrDefault(topic, List.of());

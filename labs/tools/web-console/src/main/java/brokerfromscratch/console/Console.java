@@ -36,7 +36,7 @@ final class Console implements AutoCloseable {
     record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
         Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
         Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events, Map<String, Long> lost,
-        List<String> whoseCode, List<QueueWatch.Queue> queues, boolean isKnown, String topicId) {}
+        List<String> whoseCode, List<QueueWatch.Queue> queues, boolean isKnown, String clusterId, String topicId) {}
 
     /** The parts whose clients and memories belong to one cluster. */
     private record OfCluster(String id, ControllerWatch controller, GroupWatch groups, QueueWatch queues, Monitors monitors)
@@ -154,7 +154,7 @@ final class Console implements AutoCloseable {
         return new View(now.nodes(), mapped(processes, BrokerProcess::status), current.controller.latest(),
             mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), current.groups.latest(),
             current.monitors.status(), past == null ? null : past().alerts(), events.latest(), losses.latest(), whoseCode,
-            current.queues.latest(), now.isKnown(), now.topicId(topic).map(String::valueOf).orElse(""));
+            current.queues.latest(), now.isKnown(), now.id(), now.topicId(topic).map(String::valueOf).orElse(""));
     }
 
     /** Lets the page say which classes in the brokers are the learner's. */
@@ -163,7 +163,7 @@ final class Console implements AutoCloseable {
     }
 
     RecordFeed feed(String topic) {
-        return new RecordFeed(topic, clients);
+        return new RecordFeed(topic, cluster::latest, clients.login());
     }
 
     /** Does what a button or a form asks for, and returns the response. */

@@ -122,7 +122,7 @@ final class LossDetector {
     /** Empty while the leader is silent or may have been replaced, because its last offset is out of date then. */
     private static Optional<ShortLog> logOfLeader(Cluster cluster, TopicPartition name, long nowMs) {
         return cluster.partition(name).stream().filter(any -> cluster.isKnown())
-            .filter(partition -> cluster.nodes().stream().anyMatch(node -> node.id() == partition.leader() && node.answers()))
+            .filter(partition -> cluster.answeringLeader(partition).isPresent())
             .flatMap(partition -> partition.replicas().stream().filter(replica -> replica.broker() == partition.leader()))
             .filter(replica -> replica.logEndOffset() != null)
             .map(replica -> new ShortLog(replica.broker(), replica.logEndOffset(), nowMs)).findFirst();

@@ -1,73 +1,145 @@
 package brokerfromscratch.console;
 
-import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
+import java.util.stream.Stream;
 
-/** Reads the last records of a topic for one page, and then those that arrive. It is in no group, and commits nothing. */
+/**
+ * Finds the newest records of a topic for one page. The result depends only on the logs, and not on when the page was opened.
+ *
+ * <p>Reading everything each time would be too expensive, so the feed keeps copies of the logs' ends. It never repairs a copy:
+ * when one may be wrong, the feed drops it and reads the log again, as it would for a new page.
+ *
+ * <pre>
+ *   what happens to a log                      how the feed finds out
+ *   it grows, or a transaction ends            the high watermark rises
+ *   it's truncated, and perhaps grows again    the leader or its epoch changes, or the high watermark falls
+ *   its topic or cluster is replaced           their ids change
+ *   retention, DeleteRecords                   it asks for the log start offset every second
+ *   compaction, or anything else               it fetches the records on the page again, slowly, and compares them
+ * </pre>
+ */
 final class RecordFeed implements AutoCloseable {
-    /** The page shows 100 records. All may be in one partition, and each may be followed by a transaction's marker. */
-    private static final int LAST_OFFSETS = 200;
-    private static final int MOST_AT_A_TIME = 1_000;
+    private static final int SHOWN = 100;
+    private static final int LAST_OFFSETS = 2 * SHOWN;               // all may be in one partition, each with a marker after it
+    private static final int OFFSETS_OF_ALL_PARTITIONS = 100_000;    // limits the memory
+    private static final long READ_MS = 100;
+    private static final long REFRESH_MS = 1_000;
+    private static final long RECHECK_MS = 2_000;
+    private static final long RECHECK_BYTES_PER_MS = 200;
+    private static final Comparator<Excerpt.Entry> NEWEST_FIRST = Comparator.comparingLong(Excerpt.Entry::timeMs)
+        .thenComparingLong(Excerpt.Entry::offset).thenComparingInt(Excerpt.Entry::partition).reversed();
 
-    /** @param old true if the record was there before the page began to read */
-    record Line(int partition, long offset, long timeMs, boolean old, Preview key, Preview value, CommitMarks.Mark mark) {
+    record Line(int partition, long offset, Preview key, Preview value, LogTail.Mark mark) {}
 
-        Line with(CommitMarks.Mark other) {
-            return new Line(partition, offset, timeMs, old, key, value, other);
-        }
-    }
+    /** @param problems why records may be missing */
+    record Newest(List<Line> lines, List<String> problems) {}
+
+    /** All copies belong to one topic, and have the length that its number of partitions allows. */
+    private record Subject(Cluster.TopicId topic, int length) {}
 
     private final String topic;
-    private final KafkaConsumer<byte[], byte[]> consumer;
-    private final CommitMarks marks;
-    private final Map<TopicPartition, Long> firstEnds = new HashMap<>();
+    private final Supplier<Cluster> cluster;
+    private final Login login;
+    private final Map<String, LeaderFeed> leaders = new HashMap<>(); // by address
+    private Subject subject;
+    private Map<String, List<Cluster.Partition>> followed = Map.of();
+    private List<Line> lines = List.of();
+    private long refreshAtMs = Events.nowMs();
+    private long recheckAtMs = Events.nowMs();
 
-    RecordFeed(String topic, Clients clients) {
+    RecordFeed(String topic, Supplier<Cluster> cluster, Login login) {
         this.topic = topic;
-        this.consumer = clients.consumer(Map.of());
-        this.marks = new CommitMarks(clients);
+        this.cluster = cluster;
+        this.login = login;
     }
 
-    /** Returns what arrives in a few milliseconds. A line that was open comes again when its transaction has ended. */
-    List<Line> read(List<Cluster.Partition> partitions) {
-        follow(partitions.stream().filter(partition -> partition.highWatermark() != null)
-            .collect(Collectors.toMap(each -> new TopicPartition(topic, each.index()), Cluster.Partition::highWatermark)));
-        var untilMs = Events.nowMs() + 50;
-        for (var count = 0; !firstEnds.isEmpty() && count < MOST_AT_A_TIME && Events.nowMs() < untilMs; ) {
-            for (var record : consumer.poll(Duration.ofMillis(50))) {
-                var partition = new TopicPartition(topic, record.partition());
-                marks.add(partition, new Line(record.partition(), record.offset(), record.timestamp(),
-                    record.offset() < firstEnds.get(partition), Preview.of(record.key()), Preview.of(record.value()), null));
-                count++;
-            }
+    /** Reads for a moment, and returns all that the page should show. Large records can take several calls to arrive. */
+    Newest read() {
+        var now = cluster.get();
+        var wanted = new Subject(now.topicId(topic).orElse(null),
+            Math.clamp(OFFSETS_OF_ALL_PARTITIONS / Math.max(1, now.partitions(topic).size()), 2, LAST_OFFSETS));
+        if (!wanted.equals(subject) || recheckFindsChange()) {
+            subject = wanted;
+            close();
         }
-        return marks.marked();
-    }
-
-    /** Begins shortly before the end of each new partition, and jumps there again if producers are much faster than we are. */
-    private void follow(Map<TopicPartition, Long> ends) {
-        if (!ends.keySet().equals(firstEnds.keySet())) {
-            consumer.assign(ends.keySet());
-            marks.assign(ends.keySet());
-            firstEnds.keySet().retainAll(ends.keySet());
+        var before = followed;
+        followed = now.partitions(topic).stream().filter(partition -> isReadable(now, partition))
+            .collect(Collectors.groupingBy(partition -> now.answeringLeader(partition).orElseThrow().address()));
+        var isRefreshed = followLeaders();
+        if (catchUp() || isRefreshed || !followed.equals(before)) {
+            lines = newestLines();
         }
-        ends.forEach((partition, end) -> {
-            if (firstEnds.putIfAbsent(partition, end) == null || consumer.currentLag(partition).orElse(0) > MOST_AT_A_TIME) {
-                consumer.seek(partition, Math.max(0, end - LAST_OFFSETS));
-                marks.seek(partition, Math.max(0, end - LAST_OFFSETS));
-            }
-        });
+        return new Newest(lines, problems(now));
     }
 
+    private static boolean isReadable(Cluster now, Cluster.Partition partition) {
+        return partition.highWatermark() != null && now.answeringLeader(partition).isPresent();
+    }
+
+    private boolean recheckFindsChange() {
+        if (Events.nowMs() < recheckAtMs) {
+            return false;
+        }
+        var results = leaders.values().stream().map(leader -> leader.recheck(lines)).toList();
+        var bytes = results.stream().mapToLong(LeaderFeed.Recheck::bytes).sum();
+        recheckAtMs = Events.nowMs() + Math.max(RECHECK_MS, bytes / RECHECK_BYTES_PER_MS);
+        return results.stream().anyMatch(LeaderFeed.Recheck::hasChanged);
+    }
+
+    /** Returns true if it has refreshed a leader's copies. */
+    private boolean followLeaders() {
+        leaders.keySet().stream().filter(address -> !followed.containsKey(address)).toList()
+            .forEach(address -> leaders.remove(address).close());
+        var isDue = Events.nowMs() >= refreshAtMs;
+        for (var each : followed.entrySet()) {
+            var leader = leaders.computeIfAbsent(each.getKey(),
+                address -> new LeaderFeed(topic, new BrokerConnection(address, login)));
+            isDue |= leader.follow(each.getValue(), subject.length());
+        }
+        if (isDue) {
+            leaders.values().forEach(LeaderFeed::refresh);
+            refreshAtMs = Events.nowMs() + REFRESH_MS;
+        }
+        return isDue;
+    }
+
+    /** Lets the leaders take turns, and returns true if one of them has sent something. */
+    private boolean catchUp() {
+        var untilMs = Events.nowMs() + READ_MS;
+        var sending = leaders.values().stream().filter(LeaderFeed::catchUp).toList();
+        var hasRead = !sending.isEmpty();
+        while (!sending.isEmpty() && Events.nowMs() < untilMs) {
+            sending = sending.stream().filter(LeaderFeed::catchUp).toList();
+        }
+        return hasRead;
+    }
+
+    private List<Line> newestLines() {
+        var tails = new HashMap<Integer, LogTail>();
+        followed.forEach((address, partitions) ->
+            partitions.forEach(partition -> tails.put(partition.index(), leaders.get(address).tail(partition.index()))));
+        return tails.values().stream().flatMap(tail -> tail.entries().stream()).sorted(NEWEST_FIRST).limit(SHOWN)
+            .map(each -> new Line(each.partition(), each.offset(), each.key(), each.value(),
+                tails.get(each.partition()).markOf(each))).toList();
+    }
+
+    private List<String> problems(Cluster now) {
+        var silent = now.partitions(topic).stream().filter(partition -> now.answeringLeader(partition).isEmpty())
+            .map(partition -> topic + "-" + partition.index()).toList();
+        var missing = "The records of " + Events.listed(silent) + " can't be shown, because no leader answers.";
+        return Stream.concat(silent.isEmpty() ? Stream.empty() : Stream.of(missing),
+            leaders.values().stream().flatMap(LeaderFeed::problems).distinct().sorted()).toList();
+    }
+
+    /** Drops all copies, and closes their connections. */
     @Override
     public void close() {
-        consumer.close(CloseOptions.timeout(Duration.ZERO));
-        marks.close();
+        leaders.values().forEach(LeaderFeed::close);
+        leaders.clear();
     }
 }

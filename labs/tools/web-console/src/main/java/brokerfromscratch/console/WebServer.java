@@ -7,9 +7,7 @@ import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.sse.SseClient;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.common.KafkaException;
 
 /** Serves the page, its stream of changes and its actions, on the loopback interface. */
 final class WebServer implements AutoCloseable {
@@ -75,6 +73,7 @@ final class WebServer implements AutoCloseable {
         var topic = Objects.requireNonNullElse(page.ctx().queryParam("topic"), "");
         try (var feed = "true".equals(page.ctx().queryParam("records")) ? console.feed(topic) : null) {
             Console.View sent = null;
+            RecordFeed.Newest sentRecords = null;
             while (!page.terminated()) {
                 var view = console.view(topic);
                 if (view.equals(sent)) {
@@ -83,24 +82,15 @@ final class WebServer implements AutoCloseable {
                     page.sendEvent("view", view);
                     sent = view;
                 }
-                if (feed != null) {
-                    sendRecords(feed, view, page);
+                var records = feed == null ? null : feed.read();
+                if (!Objects.equals(records, sentRecords)) {
+                    page.sendEvent("records", records);
+                    sentRecords = records;
                 }
                 Thread.sleep(PAUSE_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void sendRecords(RecordFeed feed, Console.View view, SseClient page) {
-        try {
-            var lines = feed.read(view.partitions());
-            if (!lines.isEmpty()) {
-                page.sendEvent("records", lines);
-            }
-        } catch (KafkaException e) {
-            page.sendEvent("problem", Map.of("text", Refusal.words(e)));
         }
     }
 
