@@ -81,8 +81,8 @@ function zoomToSelection(plot) {
 // What uPlot calls for its axes and its legend. Unless you point at a time, the legend shows the latest values.
 /** @type {(format: (value: number) => string) => (plot: Plot, values: number[]) => string[]} */
 const labels = format => (_, values) => values.map(format);
-/** @type {(plot: Plot, low: number, high: number | null) => number[]} */
-const fromZero = (_, _low, high) => [0, Math.max(1, (high ?? 0) * 1.05)];
+/** @type {(plot: Plot, low: number | null, high: number | null) => number[]} */
+const withZero = (_, low, high) => [Math.min(0, (low ?? 0) * 1.05), Math.max(1, (high ?? 0) * 1.05)];
 /** @type {(plot: Plot, timeMs: number | null) => string} */
 const time = (_, timeMs) => clock(timeMs ?? past.timesMs.at(-1) ?? 0);
 /** @type {(plot: Plot, value: number | null, series: number, pointedAt: number | null) => string} */
@@ -112,7 +112,7 @@ function newPlot(graph, figure) {
   return new UPlot({
     width: figure.clientWidth, height: px * 12, ms: 1, padding: [px + 2, px * 2, 0, 0],
     series: [{label: 'at', value: time}, ...Object.keys(graph.lines).map(line)],
-    scales: {y: {range: fromZero}},
+    scales: {y: {range: withZero}},
     axes: [{...axis, size: px + 6, space: px * 5.5, values: labels(clock)},
       {...axis, size: px * 3.2, space: px * 1.6, values: labels(value => Number.isInteger(value) ? compact.format(value) : '')}],
     cursor: {y: false, sync: {key: 'past', filters: {pub: isOnlyPointing}}, drag: {setScale: false}},

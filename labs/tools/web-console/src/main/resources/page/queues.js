@@ -22,7 +22,8 @@ export function queue({name, state, coordinator, workers, windows}) {
 /** @param {Part} shown */
 function part({partition, startOffset, jobs, more}) {
   return [
-    h('p', h('b', partition), h('span.soft', ` all before offset ${startOffset} are finished`)),
+    h('p', h('b', partition), more < 0 ? h('span.beyond', ` starts at offset ${startOffset}, which is ${-more} beyond the end`)
+      : h('span.soft', ` all before offset ${startOffset} are finished`)),
     h('ol.jobs', jobs.map(job), more > 0 && h('li.soft', `and ${more} more`)),
   ];
 }

@@ -17,6 +17,9 @@ const MARKS = {
   ABORTED: () => [h('span.badge.waiting', {title: 'A consumer with read_committed skips this record'}, 'aborted'), ' '],
 };
 
+const BEYOND_THE_END = 'The committed offset is higher than the log\'s end, as after an unclean election. '
+  + 'The group may skip the records that get the offsets in between';
+
 const digits = new Intl.NumberFormat('en');
 const number = value => value == null ? '–' : digits.format(value);
 const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
@@ -132,9 +135,12 @@ function group({name, state, coordinator, members, positions}, monitors) {
   const button = (verb, member) => h('button',
     {'data-action': `${verb}-consumer`, 'data-name': member.name, 'aria-label': `${verb} ${member.name}`}, verb);
   const is = (state, member) => name.startsWith('console-') && monitors[state].includes(member.name);
-  const lag = value => h('span.lag', {style: `--at: ${Math.min(1, value / 50)}`}, number(value));
+  const lag = value => value < 0 ? h('span.beyond', {title: BEYOND_THE_END}, h('b', number(value)), ' beyond the end')
+    : h('span.lag', {style: `--at: ${Math.min(1, value / 50)}`}, number(value));
+  const beyond = positions.filter(each => each.lag < 0).length;
   return h('article.group',
     h('div.row', h('h3', shortened(name)), h(`span.badge.${state === 'Stable' ? '' : 'waiting'}`, state),
+      beyond > 0 && h('span.badge.alarm', {title: BEYOND_THE_END}, `${count(beyond, 'offset')} beyond the end`),
       h('span.soft', `coordinator: broker ${coordinator}`)),
     h('div.members', members.map(member => h(`div.member.${is('killed', member) ? 'down' : ''}`,
       h('div.row', h('b', shortened(member.name)), h('span.soft', count(member.partitions.length, 'partition'))),

@@ -31,7 +31,7 @@ final class GroupWatch implements AutoCloseable {
     /** Epoch and target are null in a classic group. */
     record Member(String id, String name, List<String> partitions, Integer epoch, List<String> target) {}
 
-    /** A partition that a group reads or has read. What it does not have is null. */
+    /** A partition that a group reads or has read. What it does not have is null. For the lag, see {@link Lag}. */
     record Position(String partition, String member, Long committed, Long lag) {}
 
     record Group(String name, String state, int coordinator, List<Member> members, List<Position> positions) {}
@@ -97,7 +97,7 @@ final class GroupWatch implements AutoCloseable {
         }
         members.sort(Comparator.comparing(Member::id));
         return new Group(group.groupId(), group.groupState().toString(), group.coordinator().id(), members,
-            readers.keySet().stream().map(each -> position(each, readers.get(each), offsets.get(each))).toList());
+            positions(readers, offsets));
     }
 
     /** Many programs keep their library's client id, so members that share one get the end of their member id, too. */
@@ -110,13 +110,12 @@ final class GroupWatch implements AutoCloseable {
         return assignment.topicPartitions().stream().sorted(BY_NAME).map(String::valueOf).toList();
     }
 
-    private Position position(TopicPartition partition, String member, OffsetAndMetadata committed) {
-        if (committed == null) {
-            return new Position(partition.toString(), member, null, null);
-        }
-        var lag = cluster.get().partition(partition).map(Cluster.Partition::highWatermark)
-            .map(end -> Math.max(0, end - committed.offset()));             // the commit can be newer than our high watermark
-        return new Position(partition.toString(), member, committed.offset(), lag.orElse(null));
+    private List<Position> positions(Map<TopicPartition, String> readers, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        var committed = offsets.entrySet().stream().filter(each -> each.getValue() != null)
+            .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().offset()));
+        var lags = Lag.of(committed, cluster.get(), admin);
+        return readers.keySet().stream()
+            .map(each -> new Position(each.toString(), readers.get(each), committed.get(each), lags.get(each))).toList();
     }
 
     private void tell(Group before, Group after) {

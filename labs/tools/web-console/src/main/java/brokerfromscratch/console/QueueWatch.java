@@ -28,7 +28,7 @@ final class QueueWatch implements AutoCloseable {
 
     record Job(long offset, String state, int deliveries) {}
 
-    /** @param more how many records follow the listed ones */
+    /** @param more how many records follow the listed ones; negative if the start offset is beyond the log's end */
     record Window(String partition, long startOffset, List<Job> jobs, long more) {}
 
     record Queue(String name, String state, int coordinator, List<String> workers, List<Window> windows) {}
@@ -86,9 +86,9 @@ final class QueueWatch implements AutoCloseable {
 
     private Window window(TopicPartition partition, PartitionResult state) {
         var start = state.startOffset();
-        var end = Math.max(start, cluster.get().partition(partition).map(Cluster.Partition::highWatermark).orElse(start));
-        var jobs = LongStream.range(start, end).limit(MOST_RECORDS).mapToObj(offset -> job(offset, state)).toList();
-        return new Window(partition.toString(), start, jobs, end - start - jobs.size());
+        long lag = Lag.of(Map.of(partition, start), cluster.get(), admin).getOrDefault(partition, 0L);
+        var jobs = LongStream.range(start, start + lag).limit(MOST_RECORDS).mapToObj(offset -> job(offset, state)).toList();
+        return new Window(partition.toString(), start, jobs, lag - jobs.size());
     }
 
     private static Job job(long offset, PartitionResult state) {

@@ -56,6 +56,7 @@ public final class Recorder {
     private final Duration metricsTimeout;
     private final Alerts rules;
     private final History history = new History(List.of(RECORDS, LAG, OUT_OF_SYNC, PRODUCE_TIME, DISKS));
+    private final Lags lags = new Lags(history::mark);
     private final Set<String> groups = ConcurrentHashMap.newKeySet();
     private final Deque<Offsets> recentOffsets = new ArrayDeque<>();
     private final Map<TopicPartition, String> leaders = new HashMap<>();
@@ -103,7 +104,8 @@ public final class Recorder {
         commits.forEach((group, future) -> answer(future).ifPresent(committed -> offsets.put(group, committed.entrySet().stream()
             .filter(each -> each.getValue() != null)
             .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().offset())))));
-        history.add(nowMs, Map.of(RECORDS, rates(nowMs, ends, offsets), LAG, lags(ends, offsets), OUT_OF_SYNC, outOfSync(topics),
+        var lag = lags.measure(offsets, ends, partitions -> LogEnds.read(admin, withLeader(partitions, topics)));
+        history.add(nowMs, Map.of(RECORDS, rates(nowMs, ends, offsets), LAG, lag, OUT_OF_SYNC, outOfSync(topics),
             PRODUCE_TIME, produceTimes(metrics), DISKS, kilobytes(disks)));
     }
 
@@ -115,7 +117,7 @@ public final class Recorder {
         }
     }
 
-    private static <T> Optional<T> answer(KafkaFuture<T> question) {
+    static <T> Optional<T> answer(KafkaFuture<T> question) {
         try {
             return Optional.of(question.get());
         } catch (ExecutionException e) {
@@ -153,10 +155,10 @@ public final class Recorder {
         return rates;
     }
 
-    private static Map<String, Long> lags(Map<TopicPartition, Long> ends, Map<String, Map<TopicPartition, Long>> commits) {
-        var lags = new HashMap<String, Long>();
-        commits.forEach((group, committed) -> distance(committed, ends).ifPresent(records -> lags.put(group, records)));
-        return lags;
+    /** Leaves out the partitions for which a request could only time out. */
+    private static List<TopicPartition> withLeader(Collection<TopicPartition> partitions, List<TopicDescription> topics) {
+        return topics.stream().flatMap(topic -> topic.partitions().stream().filter(Recorder::hasLeader)
+            .map(info -> new TopicPartition(topic.name(), info.partition()))).filter(partitions::contains).toList();
     }
 
     /** Returns the number of records between two sets of offsets, or nothing if they share no partition. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -40,14 +41,17 @@ record TextGraphs(Past past, Terminal terminal) {
 
     private void graph(Past.Graph graph) {
         terminal.say(graph.title());
-        var top = graph.lines().values().stream().mapToLong(TextGraphs::highest).max().orElse(0);
+        var top = graph.lines().values().stream().mapToLong(values -> Math.abs(highest(values))).max().orElse(0);
         graph.lines().forEach((name, values) -> {
             var now = values.get(values.size() - 1);
             row("  " + name, bars(values, top), now == null ? "-" : "%,d".formatted(now), "%,d".formatted(highest(values)));
         });
     }
 
-    /** A column shows the highest value of its time, and is blank if that time has only gaps. A value lasts until the next. */
+    /**
+     * A column shows the highest value of its time, and is blank if that time has only gaps. A value lasts until the next. A
+     * negative lag is drawn upwards, so that it doesn't look like 0 or a gap.
+     */
     String bars(List<Long> values, long top) {
         var heights = new int[columns()];
         Arrays.fill(heights, -1);
@@ -55,7 +59,8 @@ record TextGraphs(Past past, Terminal terminal) {
             var first = column(past.timesMs().get(i));
             var end = Math.max(first + 1, i + 1 < values.size() ? column(past.timesMs().get(i + 1)) : 0);
             for (int column = first; column < end && values.get(i) != null; column++) {
-                heights[column] = Math.max(heights[column], (int) Math.ceil(values.get(i) * 8.0 / Math.max(1, top)));
+                var height = (int) Math.ceil(Math.abs(values.get(i)) * 8.0 / Math.max(1, top));
+                heights[column] = Math.max(heights[column], height);
             }
         }
         var bars = new StringBuilder();
@@ -83,8 +88,9 @@ record TextGraphs(Past past, Terminal terminal) {
         return past.timesMs().get(past.timesMs().size() - 1);
     }
 
+    /** Returns the value that is farthest from 0. */
     private static long highest(List<Long> values) {
-        return values.stream().filter(Objects::nonNull).mapToLong(value -> value).max().orElse(0);
+        return values.stream().filter(Objects::nonNull).max(Comparator.comparingLong(Math::abs)).orElse(0L);
     }
 
     private static String clock(long timeMs) {

@@ -18,5 +18,6 @@ class TextGraphsTest {
         var trend = new TextGraphs(new Past(List.of(0L, 10L, 20L, 30L, 40L), List.of(), List.of(), List.of()), terminal);
 
         assertThat(TextGraphs.suitedTo(terminal, trend.bars(Arrays.asList(0L, 1L, null, 400L, 800L), 800))).isEqualTo("_. -#");
+        assertThat(TextGraphs.suitedTo(terminal, trend.bars(Arrays.asList(0L, -1L, null, -400L, 0L), 800))).isEqualTo("_. -_");
     }
 }
