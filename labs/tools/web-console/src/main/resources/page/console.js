@@ -178,6 +178,7 @@ async function act(action, fields, done = () => '') {
   } catch (error) {
     say(error.message, 'error');
     $('message').scrollIntoView({block: 'nearest'});
+    render();                                              // the list Producer returns to what is true
   } finally {
     clearTimeout(slow);
   }
@@ -222,6 +223,8 @@ document.onclick = event => {
     if (confirm(`Delete the topic ${topic} with all its records?`)) {
       act('delete', {}, () => 'The topic is deleted.');
     }
+  } else if (data.action === 'elect') {
+    act('elect', {}, views.election);
   } else if (data.action === 'reset') {
     act('reset', data, () => `${data.setting} has its default again.`);
   } else if (data.action) {

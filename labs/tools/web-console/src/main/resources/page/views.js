@@ -177,6 +177,11 @@ export function description({partitions}, topic) {
     h('button', {'data-action': 'elect'}, 'Elect preferred leaders'), h('button.warm', {'data-action': 'delete'}, 'Delete')];
 }
 
+/** @param {{elected: number, problem: string | null}} result */
+export function election({elected, problem}) {
+  return problem ? `The preferred leader is elected for only ${count(elected, 'partition')}. ${problem}` : '';
+}
+
 export function settings(settings) {
   return table(['Setting', 'Value', ''], settings.map(({name, value, own}) => [
     h('button.link', {'data-edit': name, 'data-value': value ?? ''}, name), own ? h('b', value) : value,

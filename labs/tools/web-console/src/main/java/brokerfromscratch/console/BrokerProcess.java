@@ -40,7 +40,7 @@ final class BrokerProcess implements AutoCloseable {
         if (!status().buttons().contains(button)) {
             throw new Refusal("You cannot " + button + " broker " + id + ": it is " + status().state() + ".");
         }
-        events.click("You " + button + " broker " + id + ".");
+        var beganMs = Events.nowMs();
         switch (button) {
             case "kill" -> broker.kill();
             case "stop" -> broker.stop(0);
@@ -49,6 +49,7 @@ final class BrokerProcess implements AutoCloseable {
             default -> launch();
         }
         pressed = button;
+        events.click(Events.nowMs() - beganMs, "You " + button + " broker " + id + ".");
     }
 
     synchronized void launch() throws IOException {

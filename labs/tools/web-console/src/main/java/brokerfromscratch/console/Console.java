@@ -166,7 +166,7 @@ final class Console implements AutoCloseable {
         return new RecordFeed(topic, cluster::latest, clients.login());
     }
 
-    /** Does what a button or a form asks for, and returns the response. */
+    /** Does what a button or a form asks for, and returns the response. If it throws, the console is as it was before. */
     Object perform(String action, Form form) throws IOException, ExecutionException, InterruptedException {
         switch (action) {
             case "write" -> {
@@ -180,7 +180,9 @@ final class Console implements AutoCloseable {
             case "create" -> topics.create(
                 new NewTopic(form.text("name").strip(), form.number("partitions"), form.number("replicas")));
             case "delete" -> delete(form.text("topic"));
-            case "elect" -> elect(existingTopic(form).name());
+            case "elect" -> {
+                return elect(existingTopic(form).name());
+            }
             case "traffic" -> setTraffic(existingTopic(form), form.text("acks"));
             case "broker" -> press(form.number("id"), form.text("button"));
             case "add-consumer" -> current.monitors.add(existingTopic(form).name(), false);
@@ -202,16 +204,22 @@ final class Console implements AutoCloseable {
             .press(button);
     }
 
-    private void elect(String topic) throws ExecutionException, InterruptedException {
-        events.click("You ask for the preferred leaders of " + topic + ".");
-        topics.electPreferredLeaders(topic, cluster.latest().partitions(topic).size());
+    private Topics.Election elect(String topic) throws ExecutionException, InterruptedException {
+        var beganMs = Events.nowMs();
+        var election = topics.electPreferredLeaders(topic, cluster.latest().partitions(topic).size());
+        events.click(Events.nowMs() - beganMs, "You ask for the preferred leaders of " + topic + ".");
+        return election;
     }
 
     private void delete(String topic) throws ExecutionException, InterruptedException {
-        if (trafficStatus().filter(status -> status.topic().equals(topic)).isPresent()) {
+        topics.delete(topic);
+        endTrafficTo(topic);
+    }
+
+    private synchronized void endTrafficTo(String topic) {
+        if (traffic != null && traffic.status().topic().equals(topic)) {
             setTraffic(null, "off");
         }
-        topics.delete(topic);
     }
 
     private Optional<Traffic.Status> trafficStatus() {

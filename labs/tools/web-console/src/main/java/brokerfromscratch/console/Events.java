@@ -17,15 +17,24 @@ final class Events {
      * @param times        how often it has happened since the click before it. The other fields are those of the last time
      * @param isMarked     true if the graphs have a line for it
      */
-    record Event(long timeMs, Long sinceClickMs, Kind kind, String text, int times, boolean isMarked) {}
+    record Event(long timeMs, Long sinceClickMs, Kind kind, String text, int times, boolean isMarked) {
+
+        private Event timedFrom(Event click) {
+            var isEffect = click != null && timeMs - click.timeMs < EFFECT_OF_CLICK_MS;
+            return isEffect ? new Event(timeMs, timeMs - click.timeMs, kind, text, times, isMarked) : this;
+        }
+    }
 
     private final List<Event> events = new ArrayList<>();
-    private long clickedMs;
 
     /** Adds what the user did. The following events are timed from here. */
-    synchronized void click(String text) {
-        clickedMs = nowMs();
-        add(0, Kind.CLICK, text, 1, true);
+    void click(String text) {
+        click(0, text);
+    }
+
+    /** Adds a click whose action has taken a while. It's added only when that has succeeded, but goes before its effects. */
+    synchronized void click(long agoMs, String text) {
+        add(agoMs, Kind.CLICK, text, 1, true);
     }
 
     synchronized void loss(String text) {
@@ -58,9 +67,7 @@ final class Events {
     }
 
     private void add(long agoMs, Kind kind, String text, int times, boolean isMarked) {
-        var sinceMs = nowMs() - agoMs - clickedMs;
-        var isEffect = sinceMs >= 0 && sinceMs < EFFECT_OF_CLICK_MS && hasClick();
-        events.add(new Event(System.currentTimeMillis() - agoMs, isEffect ? sinceMs : null, kind, text, times, isMarked));
+        events.add(new Event(System.currentTimeMillis() - agoMs, null, kind, text, times, isMarked));
         events.sort(Comparator.comparingLong(Event::timeMs));
         var alike = events.stream().filter(event -> event.isMarked == isMarked).toList();
         if (alike.size() > KEPT) {
@@ -68,12 +75,14 @@ final class Events {
         }
     }
 
-    private boolean hasClick() {
-        return events.stream().anyMatch(event -> event.kind == Kind.CLICK);
-    }
-
     synchronized List<Event> latest() {
-        return List.copyOf(events);
+        var timed = new ArrayList<Event>();
+        Event click = null;
+        for (var event : events) {
+            click = event.kind == Kind.CLICK ? event : click;
+            timed.add(event.timedFrom(click));
+        }
+        return List.copyOf(timed);
     }
 
     /** Returns a time for measuring durations. */

@@ -44,12 +44,13 @@ final class Monitors implements AutoCloseable {
         if (endings.size() >= MOST) {
             throw new Refusal("The console runs at most " + MOST + " consumers.");
         }
-        var name = "monitor-" + ++added;
+        var name = "monitor-" + (added + 1);
         var consumer = clients.consumer(newProtocol
             ? Map.of("group.id", "console-new-protocol:" + topic, "client.id", name, "group.protocol", "consumer",
                 "group.instance.id", name + "-" + ProcessHandle.current().pid())
             : Map.of("group.id", "console-" + topic, "client.id", name, "session.timeout.ms", SESSION_TIMEOUT_MS,
                 "heartbeat.interval.ms", HEARTBEAT_INTERVAL_MS));
+        added++;
         if (newProtocol) {
             withNewProtocol.add(name);
         }

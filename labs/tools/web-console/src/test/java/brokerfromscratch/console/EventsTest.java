@@ -44,6 +44,17 @@ class EventsTest {
     }
 
     @Test
+    @DisplayName("puts a click before its effects, even if they were noticed before its action had ended")
+    void lateClick() {
+        var events = new Events();
+        events.mark(0, "Broker 2 now leads readings-0.");
+        events.click(5_000, "You kill broker 1.");
+
+        assertThat(events.latest()).map(Events.Event::kind).containsExactly(Events.Kind.CLICK, Events.Kind.CHANGE);
+        assertThat(events.latest().getLast().sinceClickMs()).isBetween(1L, 5_000L);
+    }
+
+    @Test
     @DisplayName("does not lose a marked event among many others")
     void kept() {
         var events = new Events();

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.TopicDeletionDisabledException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,20 @@ class IdentityTest {
             Browser.eventually(() -> assertThat(console.view("readings").traffic()).isNull());
             assertThat(admin.listTopics().names().get()).doesNotContain("readings");
             assertThat(console.view("readings").events()).noneMatch(event -> event.kind() == Events.Kind.LOSS);
+        }
+    }
+
+    @Test
+    @DisplayName("keeps its producer when a Delete fails")
+    void failedDelete() throws Exception {
+        var plan = ClusterPlan.threads(1).with(Map.of("delete.topic.enable", "false"));
+        try (var cluster = plan.start(); var console = new Console()) {
+            connectAndWrite(console, cluster);
+
+            assertThatThrownBy(() -> console.perform("delete", new Form(Map.of("topic", "readings")::get)))
+                .hasCauseInstanceOf(TopicDeletionDisabledException.class);
+
+            assertThat(console.view("readings").traffic()).isNotNull();
         }
     }
 
