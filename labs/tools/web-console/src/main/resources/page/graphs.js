@@ -6,7 +6,7 @@
 
 const COLOURS = ['--accent', '--warm', '--plum', '--alarm', '--soft'];
 const DASHES = [[], [6, 3], [2, 3]];                     // lines often lie on each other
-const NUMBERS_APART_PX = 16;
+const NUMBERS_APART_PX = 12;                             // less, and 1 beside 6 reads as 16
 const UPlot = /** @type {any} */ (window).uPlot;
 const compact = new Intl.NumberFormat('en', {notation: 'compact', maximumFractionDigits: 1});
 
@@ -59,9 +59,10 @@ function drawMarks(plot) {
       pen.globalAlpha = 0.45;
       pen.fillRect(x, box.top, devicePixelRatio, box.height);
       pen.globalAlpha = 1;
-      if (x >= freeFrom) {
+      const half = pen.measureText(String(i + 1)).width / 2;
+      if (x - half >= freeFrom) {
         pen.fillText(String(i + 1), x, box.top);
-        freeFrom = x + NUMBERS_APART_PX * devicePixelRatio;
+        freeFrom = x + half + NUMBERS_APART_PX * devicePixelRatio;
       }
     }
   });

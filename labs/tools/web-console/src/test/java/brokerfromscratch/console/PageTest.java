@@ -18,8 +18,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -222,6 +225,48 @@ class PageTest {
             admin.deleteTopics(List.of("burst")).all().get();
             admin.createTopics(topic).all().get();
             browser.awaitText("#records", "Waiting for records");
+        }
+    }
+
+    @Test
+    @DisplayName("an open Records tab sorts an old timestamp as a reload does, and drops deleted records and an old message")
+    void sameAsReload() throws Exception {
+        var address = Map.<String, Object>of("bootstrap.servers", console.bootstrapServers());
+        try (var admin = Admin.create(address);
+            var producer = new KafkaProducer<>(address, new StringSerializer(), new StringSerializer())) {
+            admin.createTopics(List.of(new NewTopic("late", 1, (short) 3))).all().get();
+            producer.send(new ProducerRecord<>("late", "first")).get();
+            open("records", "late");
+            write("", "second");
+
+            producer.send(new ProducerRecord<>("late", 0, 1_000L, null, "old"));
+            awaitValues("second", "first", "old");
+            admin.deleteRecords(Map.of(new TopicPartition("late", 0), RecordsToDelete.beforeOffset(1))).all().get();
+            awaitValues("second", "old");
+            admin.deleteTopics(List.of("late")).all().get();
+            awaitValues();
+            assertThat(browser.texts("#message")).containsExactly("");
+        }
+    }
+
+    private static void awaitValues(String... values) {
+        Browser.eventually(() -> assertThat(browser.texts("#records [data-title=Value]")).containsExactly(values));
+    }
+
+    @Test
+    @DisplayName("an offset beyond the log's end has a negative lag, in the group's table and in a line of its own in the graph")
+    void beyondTheEnd() throws Exception {
+        var first = new TopicPartition("readings", 0);
+        try (var admin = Admin.create(Map.of("bootstrap.servers", console.bootstrapServers()))) {
+            var end = admin.listOffsets(Map.of(first, OffsetSpec.latest())).partitionResult(first).get().offset();
+            admin.alterConsumerGroupOffsets("ahead", Map.of(first, new OffsetAndMetadata(end + 3))).all().get();
+
+            open("groups", "readings");
+            browser.awaitText("[data-title=Lag]", "-3 beyond the end");
+            browser.awaitText("#events li", "Group ahead is beyond the end of readings-0.");
+            open("graphs", "readings");
+            browser.awaitText("#graphs .u-series", "ahead, beyond the end-3");
+            admin.deleteConsumerGroups(List.of("ahead")).all().get();
         }
     }
 
