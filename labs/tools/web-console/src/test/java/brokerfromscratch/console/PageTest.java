@@ -213,7 +213,7 @@ class PageTest {
         try (var admin = Admin.create(address);
             var producer = new KafkaProducer<>(address, new StringSerializer(), new StringSerializer())) {
             admin.createTopics(topic).all().get();
-            producer.send(new ProducerRecord<>("burst", "first")).get();
+            producer.send(new ProducerRecord<>("burst", 0, 1_000L, null, "first")).get();
             open("records", "burst");
             browser.awaitText("#records [data-title=Value]", "first");
 
@@ -245,7 +245,7 @@ class PageTest {
             awaitValues("second", "old");
             admin.deleteTopics(List.of("late")).all().get();
             awaitValues();
-            assertThat(browser.texts("#message")).containsExactly("");
+            Browser.eventually(() -> assertThat(browser.texts("#message")).containsExactly(""));
         }
     }
 
