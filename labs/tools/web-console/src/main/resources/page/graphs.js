@@ -6,7 +6,7 @@
 
 const COLOURS = ['--accent', '--warm', '--plum', '--alarm', '--soft'];
 const DASHES = [[], [6, 3], [2, 3]];                     // lines often lie on each other
-const NUMBERS_APART_PX = 16;
+const NUMBERS_APART_PX = 12;                             // less, and 1 beside 6 reads as 16
 const UPlot = /** @type {any} */ (window).uPlot;
 const compact = new Intl.NumberFormat('en', {notation: 'compact', maximumFractionDigits: 1});
 
@@ -59,9 +59,10 @@ function drawMarks(plot) {
       pen.globalAlpha = 0.45;
       pen.fillRect(x, box.top, devicePixelRatio, box.height);
       pen.globalAlpha = 1;
-      if (x >= freeFrom) {
+      const half = pen.measureText(String(i + 1)).width / 2;
+      if (x - half >= freeFrom) {
         pen.fillText(String(i + 1), x, box.top);
-        freeFrom = x + NUMBERS_APART_PX * devicePixelRatio;
+        freeFrom = x + half + NUMBERS_APART_PX * devicePixelRatio;
       }
     }
   });
@@ -81,8 +82,8 @@ function zoomToSelection(plot) {
 // What uPlot calls for its axes and its legend. Unless you point at a time, the legend shows the latest values.
 /** @type {(format: (value: number) => string) => (plot: Plot, values: number[]) => string[]} */
 const labels = format => (_, values) => values.map(format);
-/** @type {(plot: Plot, low: number, high: number | null) => number[]} */
-const fromZero = (_, _low, high) => [0, Math.max(1, (high ?? 0) * 1.05)];
+/** @type {(plot: Plot, low: number | null, high: number | null) => number[]} */
+const withZero = (_, low, high) => [Math.min(0, (low ?? 0) * 1.05), Math.max(1, (high ?? 0) * 1.05)];
 /** @type {(plot: Plot, timeMs: number | null) => string} */
 const time = (_, timeMs) => clock(timeMs ?? past.timesMs.at(-1) ?? 0);
 /** @type {(plot: Plot, value: number | null, series: number, pointedAt: number | null) => string} */
@@ -112,7 +113,7 @@ function newPlot(graph, figure) {
   return new UPlot({
     width: figure.clientWidth, height: px * 12, ms: 1, padding: [px + 2, px * 2, 0, 0],
     series: [{label: 'at', value: time}, ...Object.keys(graph.lines).map(line)],
-    scales: {y: {range: fromZero}},
+    scales: {y: {range: withZero}},
     axes: [{...axis, size: px + 6, space: px * 5.5, values: labels(clock)},
       {...axis, size: px * 3.2, space: px * 1.6, values: labels(value => Number.isInteger(value) ? compact.format(value) : '')}],
     cursor: {y: false, sync: {key: 'past', filters: {pub: isOnlyPointing}}, drag: {setScale: false}},

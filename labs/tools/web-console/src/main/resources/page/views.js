@@ -1,4 +1,4 @@
-// Turns what the server sends (Console.View, RecordFeed.Line, Topics.Setting) into elements.
+// Turns what the server sends (Console.View, RecordFeed.Newest, Topics.Setting) into elements.
 import {h} from './dom.js';
 
 const PARTITIONS_ON_A_PAGE = 24;
@@ -16,6 +16,9 @@ const MARKS = {
     + 'read_committed waits before this record'}, 'uncommitted'), ' '],
   ABORTED: () => [h('span.badge.waiting', {title: 'A consumer with read_committed skips this record'}, 'aborted'), ' '],
 };
+
+const BEYOND_THE_END = 'The committed offset is higher than the log\'s end, as after an unclean election. '
+  + 'The group may skip the records that get the offsets in between';
 
 const digits = new Intl.NumberFormat('en');
 const number = value => value == null ? '–' : digits.format(value);
@@ -132,9 +135,12 @@ function group({name, state, coordinator, members, positions}, monitors) {
   const button = (verb, member) => h('button',
     {'data-action': `${verb}-consumer`, 'data-name': member.name, 'aria-label': `${verb} ${member.name}`}, verb);
   const is = (state, member) => name.startsWith('console-') && monitors[state].includes(member.name);
-  const lag = value => h('span.lag', {style: `--at: ${Math.min(1, value / 50)}`}, number(value));
+  const lag = value => value < 0 ? h('span.beyond', {title: BEYOND_THE_END}, h('b', number(value)), ' beyond the end')
+    : h('span.lag', {style: `--at: ${Math.min(1, value / 50)}`}, number(value));
+  const beyond = positions.filter(each => each.lag < 0).length;
   return h('article.group',
     h('div.row', h('h3', shortened(name)), h(`span.badge.${state === 'Stable' ? '' : 'waiting'}`, state),
+      beyond > 0 && h('span.badge.alarm', {title: BEYOND_THE_END}, `${count(beyond, 'offset')} beyond the end`),
       h('span.soft', `coordinator: broker ${coordinator}`)),
     h('div.members', members.map(member => h(`div.member.${is('killed', member) ? 'down' : ''}`,
       h('div.row', h('b', shortened(member.name)), h('span.soft', count(member.partitions.length, 'partition'))),
@@ -148,10 +154,13 @@ function group({name, state, coordinator, members, positions}, monitors) {
     positions.length > POSITIONS_OF_A_GROUP && note(`and ${count(positions.length - POSITIONS_OF_A_GROUP, 'more partition')}`));
 }
 
-export function records(lines) {
-  return lines.length ? table(['Partition', 'Offset', 'Key', 'Value'],
-    lines.map(line => [line.partition, number(line.offset), preview(line.key), [MARKS[line.mark]?.(), preview(line.value)]]).reverse())
-    : note('Waiting for records. They appear here as they arrive, the newest first.');
+const cellsOf = line => [line.partition, number(line.offset), preview(line.key), [MARKS[line.mark]?.(), preview(line.value)]];
+
+/** @param {{lines: object[], problems: string[]}} newest */
+export function records({lines, problems}) {
+  return [h('div', problems.map(text => h('p.warm', text))),
+    lines.length > 0 ? table(['Partition', 'Offset', 'Key', 'Value'], lines.map(cellsOf))
+      : problems.length === 0 && note('Waiting for records. They appear here as they arrive, the newest first.')];
 }
 
 function preview(field) {
@@ -166,6 +175,11 @@ export function description({partitions}, topic) {
   return partitions.length > 0 && [h('h3', topic),
     h('span.soft.wide', `${count(partitions.length, 'partition')}, ${count(partitions[0].replicas.length, 'replica')} each`),
     h('button', {'data-action': 'elect'}, 'Elect preferred leaders'), h('button.warm', {'data-action': 'delete'}, 'Delete')];
+}
+
+/** @param {{elected: number, problem: string | null}} result */
+export function election({elected, problem}) {
+  return problem ? `The preferred leader is elected for only ${count(elected, 'partition')}. ${problem}` : '';
 }
 
 export function settings(settings) {

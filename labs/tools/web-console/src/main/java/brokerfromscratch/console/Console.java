@@ -36,7 +36,7 @@ final class Console implements AutoCloseable {
     record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
         Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
         Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events, Map<String, Long> lost,
-        List<String> whoseCode, List<QueueWatch.Queue> queues, boolean isKnown, String topicId) {}
+        List<String> whoseCode, List<QueueWatch.Queue> queues, boolean isKnown, String clusterId, String topicId) {}
 
     /** The parts whose clients and memories belong to one cluster. */
     private record OfCluster(String id, ControllerWatch controller, GroupWatch groups, QueueWatch queues, Monitors monitors)
@@ -154,7 +154,7 @@ final class Console implements AutoCloseable {
         return new View(now.nodes(), mapped(processes, BrokerProcess::status), current.controller.latest(),
             mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), current.groups.latest(),
             current.monitors.status(), past == null ? null : past().alerts(), events.latest(), losses.latest(), whoseCode,
-            current.queues.latest(), now.isKnown(), now.topicId(topic).map(String::valueOf).orElse(""));
+            current.queues.latest(), now.isKnown(), now.id(), now.topicId(topic).map(String::valueOf).orElse(""));
     }
 
     /** Lets the page say which classes in the brokers are the learner's. */
@@ -163,10 +163,10 @@ final class Console implements AutoCloseable {
     }
 
     RecordFeed feed(String topic) {
-        return new RecordFeed(topic, clients);
+        return new RecordFeed(topic, cluster::latest, clients.login());
     }
 
-    /** Does what a button or a form asks for, and returns the response. */
+    /** Does what a button or a form asks for, and returns the response. If it throws, the console is as it was before. */
     Object perform(String action, Form form) throws IOException, ExecutionException, InterruptedException {
         switch (action) {
             case "write" -> {
@@ -180,7 +180,9 @@ final class Console implements AutoCloseable {
             case "create" -> topics.create(
                 new NewTopic(form.text("name").strip(), form.number("partitions"), form.number("replicas")));
             case "delete" -> delete(form.text("topic"));
-            case "elect" -> elect(existingTopic(form).name());
+            case "elect" -> {
+                return elect(existingTopic(form).name());
+            }
             case "traffic" -> setTraffic(existingTopic(form), form.text("acks"));
             case "broker" -> press(form.number("id"), form.text("button"));
             case "add-consumer" -> current.monitors.add(existingTopic(form).name(), false);
@@ -202,16 +204,22 @@ final class Console implements AutoCloseable {
             .press(button);
     }
 
-    private void elect(String topic) throws ExecutionException, InterruptedException {
-        events.click("You ask for the preferred leaders of " + topic + ".");
-        topics.electPreferredLeaders(topic, cluster.latest().partitions(topic).size());
+    private Topics.Election elect(String topic) throws ExecutionException, InterruptedException {
+        var beganMs = Events.nowMs();
+        var election = topics.electPreferredLeaders(topic, cluster.latest().partitions(topic).size());
+        events.click(Events.nowMs() - beganMs, "You ask for the preferred leaders of " + topic + ".");
+        return election;
     }
 
     private void delete(String topic) throws ExecutionException, InterruptedException {
-        if (trafficStatus().filter(status -> status.topic().equals(topic)).isPresent()) {
+        topics.delete(topic);
+        endTrafficTo(topic);
+    }
+
+    private synchronized void endTrafficTo(String topic) {
+        if (traffic != null && traffic.status().topic().equals(topic)) {
             setTraffic(null, "off");
         }
-        topics.delete(topic);
     }
 
     private Optional<Traffic.Status> trafficStatus() {
