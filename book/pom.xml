@@ -28,6 +28,7 @@
       book/theme/engine.js
       book/theme/reading.js
       book/theme/search.js
+      book/theme/search-hits.js
       book/theme/search-text.js
       book/theme/playground.js
       book/theme/playground/addresses.js
