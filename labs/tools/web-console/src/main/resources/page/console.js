@@ -53,7 +53,11 @@ function listen() {
     view = latest;
     topic === wantedTopic() ? render() : listen();
   });
-  on('records', newest => show($('records'), views.records(newest)));
+  let lines = [];
+  on('records', update => {
+    lines = update.lines.map(line => typeof line === 'number' ? lines[line] : line);      // a number names a line on the page
+    show($('records'), views.records({lines, problems: update.problems}));
+  });
   stream.onopen = () => $('offline').hidden = true;
   stream.onerror = () => $('offline').hidden = false;
   if (tab() === 'topics' && topic) {

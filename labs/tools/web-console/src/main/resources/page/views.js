@@ -140,7 +140,7 @@ function group({name, state, coordinator, members, positions}, monitors) {
   const beyond = positions.filter(each => each.lag < 0).length;
   return h('article.group',
     h('div.row', h('h3', shortened(name)), h(`span.badge.${state === 'Stable' ? '' : 'waiting'}`, state),
-      beyond > 0 && h('span.badge.alarm', {title: BEYOND_THE_END}, `${count(beyond, 'offset')} beyond the end`),
+      beyond > 0 && h('span.badge.alarm', {title: BEYOND_THE_END}, `beyond the end of ${count(beyond, 'partition')}`),
       h('span.soft', `coordinator: broker ${coordinator}`)),
     h('div.members', members.map(member => h(`div.member.${is('killed', member) ? 'down' : ''}`,
       h('div.row', h('b', shortened(member.name)), h('span.soft', count(member.partitions.length, 'partition'))),

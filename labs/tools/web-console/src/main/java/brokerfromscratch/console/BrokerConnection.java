@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -69,7 +70,8 @@ final class BrokerConnection implements AutoCloseable {
     private volatile Future<AbstractResponse> pending;
     private long failedMs = Events.nowMs();
     private boolean answers;
-    private short metadataVersion;
+    private ApiVersionsResponse versions;
+    private Consumer<AbstractResponse> whenLate;                     // null unless a Fetch has taken more than a second
 
     BrokerConnection(String address, Login login) {
         this.address = address;
@@ -92,12 +94,17 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     Optional<MetadataResponse> metadata() {
-        if (!answers || metadataVersion == 0) {
-            ask(new ApiVersionsRequest.Builder().build((short) 0)).map(ApiVersionsResponse.class::cast).ifPresent(versions ->
-                metadataVersion = (short) Math.min(METADATA_VERSION, versions.apiVersion(ApiKeys.METADATA.id).maxVersion()));
+        return version(ApiKeys.METADATA, METADATA_VERSION)
+            .flatMap(version -> ask(MetadataRequest.Builder.allTopics().build(version))).map(MetadataResponse.class::cast);
+    }
+
+    /** Returns the wanted version or the broker's newest, whichever is lower. Returns nothing if the broker is silent. */
+    private Optional<Short> version(ApiKeys api, short wanted) {
+        if (!answers || versions == null) {
+            ask(new ApiVersionsRequest.Builder().build((short) 0)).ifPresent(offered -> versions = (ApiVersionsResponse) offered);
         }
-        return answers ? ask(MetadataRequest.Builder.allTopics().build(metadataVersion)).map(MetadataResponse.class::cast)
-            : Optional.empty();
+        return !answers ? Optional.empty()
+            : Optional.ofNullable(versions.apiVersion(api.id)).map(offered -> (short) Math.min(wanted, offered.maxVersion()));
     }
 
     /** Returns where these partitions end for a consumer. Only their leader answers this. */
@@ -116,17 +123,43 @@ final class BrokerConnection implements AutoCloseable {
             : offsets(ListOffsetsRequest.DEBUGGING_REPLICA_ID, ListOffsetsRequest.LATEST_TIMESTAMP, partitions);
     }
 
-    /** Fetches from these offsets, by partition, without waiting for new records. It includes uncommitted ones. */
-    List<FetchResponseData.PartitionData> fetch(String topic, Map<Integer, Long> offsets, int maxBytes) {
-        if (offsets.isEmpty()) {
-            return List.of();
+    /**
+     * Fetches from these offsets, by partition, without waiting for new records. It includes uncommitted ones.
+     *
+     * @param then gets the response before this returns, or on a slow link in {@link #deliverLateFetch}. It isn't called if the
+     *             broker is silent
+     */
+    void fetch(String topic, Map<Integer, Long> offsets, int maxBytes, Consumer<List<FetchResponseData.PartitionData>> then) {
+        var version = offsets.isEmpty() || isBusy() ? null : version(ApiKeys.FETCH, FETCH_VERSION).orElse(null);
+        if (version == null) {
+            return;
         }
         var asked = new LinkedHashMap<TopicPartition, FetchRequest.PartitionData>();
         offsets.forEach((partition, offset) -> asked.put(new TopicPartition(topic, partition), new FetchRequest.PartitionData(
             Uuid.ZERO_UUID, offset, FetchRequest.INVALID_LOG_START_OFFSET, maxBytes, Optional.empty())));
-        return ask(FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, asked).setMaxBytes(maxBytes).build(FETCH_VERSION))
-            .stream().flatMap(response -> ((FetchResponse) response).data().responses().stream())
-            .flatMap(found -> found.partitions().stream()).toList();
+        Consumer<AbstractResponse> deliver = response -> then.accept(((FetchResponse) response).data().responses().stream()
+            .flatMap(found -> found.partitions().stream()).toList());
+        ask(FetchRequest.Builder.forConsumer(version, 0, 0, asked).setMaxBytes(maxBytes).build(version))
+            .ifPresentOrElse(deliver, () -> whenLate = deliver);
+    }
+
+    boolean hasLateFetch() {
+        return whenLate != null;
+    }
+
+    /** Passes on the response to a late Fetch, if it has arrived. Until then, no other request is sent. */
+    void deliverLateFetch() {
+        if (whenLate != null && pending.isDone()) {
+            var deliver = whenLate;
+            whenLate = null;
+            if (pending.state() == Future.State.SUCCESS) {
+                deliver.accept(pending.resultNow());
+            }
+        }
+    }
+
+    void forgetLateFetch() {
+        whenLate = null;
     }
 
     /** Returns what this broker has stored as the coordinator of a share group. With the leader epoch -1, it changes nothing. */
@@ -153,12 +186,16 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     private Optional<AbstractResponse> ask(AbstractRequest request) {
-        var response = pending == null || pending.isDone() ? await(request) : Optional.<AbstractResponse>empty();
+        var response = isBusy() ? Optional.<AbstractResponse>empty() : await(request);
         answers = response.isPresent();
         if (!answers) {
             failedMs = Events.nowMs();
         }
         return response;
+    }
+
+    private boolean isBusy() {
+        return hasLateFetch() || pending != null && !pending.isDone();
     }
 
     private Optional<AbstractResponse> await(AbstractRequest request) {

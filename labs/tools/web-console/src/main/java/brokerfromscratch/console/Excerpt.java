@@ -1,7 +1,9 @@
 package brokerfromscratch.console;
 
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
@@ -43,6 +45,11 @@ record Excerpt(NavigableMap<Long, Entry> entries, NavigableMap<Long, Marker> mar
             endOffset = Math.max(endOffset, batch.nextOffset());
         }
         return new Excerpt(entries, markers, endOffset);
+    }
+
+    long decodedBytes() {
+        return entries.values().stream().flatMap(entry -> Stream.of(entry.key(), entry.value())).filter(Objects::nonNull)
+            .mapToLong(Preview::bytes).sum();
     }
 
     private static Entry entry(int partition, RecordBatch batch, Record record) {

@@ -28,15 +28,15 @@ final class LeaderFeed implements AutoCloseable {
     /** Within one leader epoch, a leader never truncates its log, so an offset keeps its record. */
     private record Copy(int leaderEpoch, LogTail tail) {}
 
-    /** @param bytes how much the broker has sent */
-    record Recheck(boolean hasChanged, long bytes) {}
-
     private final String topic;
     private final BrokerConnection broker;
     private final BufferSupplier buffers = BufferSupplier.create();
     private final Map<Integer, Copy> copies = new HashMap<>();
     private final Map<Integer, String> problems = new HashMap<>();
     private final Set<RecordFeed.Line> unchecked = new HashSet<>();   // the rest of the current round of rechecks
+    private boolean hasGrown;                                         // since the last call of catchUp
+    private boolean isOutdated;
+    private long recheckedBytes;
 
     LeaderFeed(String topic, BrokerConnection broker) {
         this.topic = topic;
@@ -46,7 +46,9 @@ final class LeaderFeed implements AutoCloseable {
     /** Moves the tails to the high watermarks of these partitions. Returns true if one of the tails is new. */
     boolean follow(List<Cluster.Partition> partitions, int length) {
         var usable = partitions.stream().filter(this::canContinue).map(Cluster.Partition::index).collect(Collectors.toSet());
-        copies.keySet().retainAll(usable);
+        if (copies.keySet().retainAll(usable)) {
+            broker.forgetLateFetch();
+        }
         problems.keySet().retainAll(usable);
         unchecked.removeIf(line -> !usable.contains(line.partition()));
         for (var partition : partitions) {
@@ -67,7 +69,9 @@ final class LeaderFeed implements AutoCloseable {
     }
 
     Stream<String> problems() {
-        return problems.values().stream();
+        var isWaiting = broker.hasLateFetch() && copies.values().stream().anyMatch(copy -> copy.tail().isBehind());
+        return Stream.concat(problems.values().stream(),
+            isWaiting ? Stream.of("Some records are still on their way, because a broker sends them slowly.") : Stream.empty());
     }
 
     /** Asks for what the high watermarks don't show: the logs' starts and last stable offsets. Also retries after a problem. */
@@ -79,46 +83,64 @@ final class LeaderFeed implements AutoCloseable {
         fetch(index -> failed.contains(index) || tail(index).hasOpenTransaction());
     }
 
-    /** Sends one Fetch if a tail is behind, and returns true if that has brought something. */
+    /** Sends one Fetch if a tail is behind, and returns true if a tail has grown since the last call. */
     boolean catchUp() {
-        return fetch(index -> tail(index).isBehind() && !problems.containsKey(index));
+        broker.deliverLateFetch();
+        fetch(index -> tail(index).isBehind() && !problems.containsKey(index));
+        var result = hasGrown;
+        hasGrown = false;
+        return result;
     }
 
-    private boolean fetch(Predicate<Integer> wanted) {
+    private void fetch(Predicate<Integer> wanted) {
         var indexes = new ArrayList<>(copies.keySet().stream().filter(wanted).toList());
         Collections.shuffle(indexes);                                // or a busy partition could fill every response
         var offsets = new LinkedHashMap<Integer, Long>();
         indexes.forEach(index -> offsets.put(index, tail(index).nextOffset()));
-        for (var fetched : broker.fetch(topic, offsets, FETCH_BYTES)) {
-            var tail = tail(fetched.partitionIndex());
-            decode(fetched, tail.nextOffset()).ifPresent(excerpt -> tail.append(excerpt, fetched.lastStableOffset()));
-        }
-        return indexes.stream().anyMatch(index -> tail(index).nextOffset() > offsets.get(index));
+        broker.fetch(topic, offsets, FETCH_BYTES, responses -> responses.forEach(this::append));
+    }
+
+    private void append(PartitionData fetched) {
+        var tail = tail(fetched.partitionIndex());
+        var before = tail.nextOffset();
+        decode(fetched, before).ifPresent(excerpt -> tail.append(excerpt, fetched.lastStableOffset()));
+        hasGrown |= tail.nextOffset() > before;
     }
 
     /** Fetches some of the records on the page again, and compares them. Each call continues where the last one stopped. */
-    Recheck recheck(List<RecordFeed.Line> shown) {
+    void recheck(List<RecordFeed.Line> shown) {
         unchecked.retainAll(shown);
         if (unchecked.isEmpty()) {
             shown.stream().filter(line -> copies.containsKey(line.partition())).forEach(unchecked::add);
         }
         var offsets = unchecked.stream()
             .collect(Collectors.toMap(RecordFeed.Line::partition, RecordFeed.Line::offset, Math::min));
-        var responses = broker.fetch(topic, offsets, RECHECK_BYTES);
-        var bytes = responses.stream().mapToLong(FetchResponse::recordsSize).sum();
-        var areAllGone = !responses.isEmpty() && bytes == 0;
-        return new Recheck(areAllGone || responses.stream().anyMatch(each -> differs(each, offsets.get(each.partitionIndex()))),
-            bytes);
+        broker.fetch(topic, offsets, RECHECK_BYTES, responses -> {
+            var areAllGone = !responses.isEmpty() && responses.stream().allMatch(each -> FetchResponse.recordsSize(each) == 0);
+            isOutdated |= areAllGone || responses.stream().anyMatch(each -> differs(each, offsets.get(each.partitionIndex())));
+        });
+    }
+
+    /** Returns true if a recheck has found that the log differs from a tail. */
+    boolean isOutdated() {
+        return isOutdated;
+    }
+
+    /** Returns how many bytes the rechecks have received or decompressed since the last call. */
+    long takeRecheckedBytes() {
+        var bytes = recheckedBytes;
+        recheckedBytes = 0;
+        return bytes;
     }
 
     private boolean differs(PartitionData fetched, long offset) {
-        var tail = tail(fetched.partitionIndex());
         var excerpt = decode(fetched, offset).orElse(null);
         if (excerpt == null) {                                       // a reload would not get these records either
             return true;
         }
+        recheckedBytes += Math.max(FetchResponse.recordsSize(fetched), excerpt.decodedBytes());
         unchecked.removeIf(line -> line.partition() == fetched.partitionIndex() && line.offset() < excerpt.endOffset());
-        return fetched.highWatermark() < tail.nextOffset() || !tail.agreesWith(excerpt, offset);
+        return !tail(fetched.partitionIndex()).agreesWith(excerpt, offset, fetched.highWatermark());
     }
 
     /** An offset out of range or a moved leader is no problem for the user, because the next look at the cluster corrects it. */
@@ -130,7 +152,7 @@ final class LeaderFeed implements AutoCloseable {
         } catch (KafkaException e) {
             var isPassing = error == Errors.OFFSET_OUT_OF_RANGE || error.exception() instanceof RetriableException;
             if (!isPassing) {
-                problems.put(fetched.partitionIndex(), Refusal.words(e));
+                problems.put(fetched.partitionIndex(), "The records of " + topic + " can't be read. " + Refusal.words(e));
             }
             return Optional.empty();
         }

@@ -31,13 +31,22 @@ final class RecordFeed implements AutoCloseable {
     private static final long REFRESH_MS = 1_000;
     private static final long RECHECK_MS = 2_000;
     private static final long RECHECK_BYTES_PER_MS = 200;
-    private static final Comparator<Excerpt.Entry> NEWEST_FIRST = Comparator.comparingLong(Excerpt.Entry::timeMs)
-        .thenComparingLong(Excerpt.Entry::offset).thenComparingInt(Excerpt.Entry::partition).reversed();
+    private static final Comparator<LogTail.Placed> NEWEST_FIRST = Comparator.comparingLong(LogTail.Placed::timeMs)
+        .thenComparingLong(each -> each.entry().offset()).thenComparingInt(each -> each.entry().partition()).reversed();
 
     record Line(int partition, long offset, Preview key, Preview value, LogTail.Mark mark) {}
 
     /** @param problems why records may be missing */
-    record Newest(List<Line> lines, List<String> problems) {}
+    record Newest(List<Line> lines, List<String> problems) {
+        /** Returns what to send to a page that shows these lines. */
+        Update after(List<Line> shown) {
+            return new Update(lines.stream().<Object>map(line -> shown.contains(line) ? shown.indexOf(line) : line).toList(),
+                problems);
+        }
+    }
+
+    /** @param lines each is a new {@link Line}, or the index of one in the previous update */
+    record Update(List<Object> lines, List<String> problems) {}
 
     /** All copies belong to one topic, and have the length that its number of partitions allows. */
     private record Subject(Cluster.TopicId topic, int length) {}
@@ -82,13 +91,13 @@ final class RecordFeed implements AutoCloseable {
     }
 
     private boolean recheckFindsChange() {
-        if (Events.nowMs() < recheckAtMs) {
-            return false;
+        if (Events.nowMs() >= recheckAtMs) {
+            leaders.values().forEach(leader -> leader.recheck(lines));
+            recheckAtMs = Events.nowMs() + RECHECK_MS;
         }
-        var results = leaders.values().stream().map(leader -> leader.recheck(lines)).toList();
-        var bytes = results.stream().mapToLong(LeaderFeed.Recheck::bytes).sum();
-        recheckAtMs = Events.nowMs() + Math.max(RECHECK_MS, bytes / RECHECK_BYTES_PER_MS);
-        return results.stream().anyMatch(LeaderFeed.Recheck::hasChanged);
+        var bytes = leaders.values().stream().mapToLong(LeaderFeed::takeRecheckedBytes).sum();
+        recheckAtMs = Math.max(recheckAtMs, Events.nowMs() + bytes / RECHECK_BYTES_PER_MS);
+        return leaders.values().stream().anyMatch(LeaderFeed::isOutdated);
     }
 
     /** Returns true if it has refreshed a leader's copies. */
@@ -124,7 +133,7 @@ final class RecordFeed implements AutoCloseable {
         followed.forEach((address, partitions) ->
             partitions.forEach(partition -> tails.put(partition.index(), leaders.get(address).tail(partition.index()))));
         return tails.values().stream().flatMap(tail -> tail.entries().stream()).sorted(NEWEST_FIRST).limit(SHOWN)
-            .map(each -> new Line(each.partition(), each.offset(), each.key(), each.value(),
+            .map(LogTail.Placed::entry).map(each -> new Line(each.partition(), each.offset(), each.key(), each.value(),
                 tails.get(each.partition()).markOf(each))).toList();
     }
 

@@ -84,7 +84,7 @@ final class WebServer implements AutoCloseable {
                 }
                 var records = feed == null ? null : feed.read();
                 if (!Objects.equals(records, sentRecords)) {
-                    page.sendEvent("records", records);
+                    page.sendEvent("records", records.after(sentRecords == null ? List.of() : sentRecords.lines()));
                     sentRecords = records;
                 }
                 Thread.sleep(PAUSE_MS);
