@@ -46,7 +46,8 @@
       slides/theme/breaks.js
       slides/theme/deck.js
       slides/theme/mirror.js
-      slides/theme/recordings.js</player.scripts>
+      slides/theme/recordings.js
+      slides/theme/steps.js</player.scripts>
   </properties>
 
   <dependencies>

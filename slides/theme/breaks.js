@@ -6,6 +6,9 @@
   /** A presenter who leaves a break sooner was only paging through the deck. */
   const SHORTEST_BREAK_MS = 30_000;
 
+  /** A reload keeps the end of a break that has overrun by up to this much. An older one was a rehearsal. */
+  const LONGEST_OVERRUN_MS = 30 * 60_000;
+
   /** @type {?Element} */
   let shown = null;
 
@@ -34,7 +37,7 @@
     if (slide) {
       const isReload = !event || !Reflect.get(event, 'previousSlide');
       const start = startOf(slide);
-      const goesOn = isReload ? start > 0 : Date.now() < start + lengthMs(slide);
+      const goesOn = Date.now() < start + lengthMs(slide) + (isReload ? LONGEST_OVERRUN_MS : 0);
       setStart(slide, goesOn ? start : Date.now());
     }
   }

@@ -25,23 +25,23 @@ final class Decks {
         Map.entry("revealjs_controls", "false"),
         Map.entry("revealjs_slideNumber", "c/t"),
         Map.entry("revealjs_history", "true"),
-        Map.entry("revealjs_fragmentInURL", "true"),                  // a reload keeps the step of a picture or a recording
         Map.entry("revealjs_pdfseparatefragments", "false"),          // a handout has one page per slide, not one per key
         Map.entry("revealjs_plugin_zoom", "disabled"),
         Map.entry("revealjs_plugin_search", "disabled"));
 
     private static final String REVEAL = "<script src=\"reveal.js/dist/reveal.js\">";
 
-    /** These add the steps of recordings to the slides, so they must run before reveal.js opens the step in the address. */
+    /** These add the steps of recordings to the slides, so they must run before reveal.js counts the steps. */
     private static final String PLAYERS = "<script src=\"player.js\"></script><script src=\"recordings.js\"></script>";
 
     private static final String SCRIPTS = """
         <script src="engine.js"></script><script src="playground.js"></script>\
-        <script src="deck.js"></script><script src="breaks.js"></script><script src="mirror.js"></script>""";
+        <script src="deck.js"></script><script src="steps.js"></script>\
+        <script src="breaks.js"></script><script src="mirror.js"></script>""";
 
     private static final List<String> THEME = List.of("slides/theme/deck.css", "slides/theme/layouts.css", "slides/theme/deck.js",
-        "slides/theme/recordings.js", "slides/theme/breaks.js", "slides/theme/mirror.js", "slides/pictures/wide.css",
-        "book/theme/code.css", "book/pictures/picture.css");
+        "slides/theme/recordings.js", "slides/theme/breaks.js", "slides/theme/mirror.js", "slides/theme/steps.js",
+        "slides/pictures/wide.css", "book/theme/code.css", "book/pictures/picture.css");
 
     private static final Pattern TRANSCRIPT = Pattern.compile("(?s)<span class=\"prompt\">jshell.*?(?=</code>)");
     private static final Pattern NOTES = Pattern.compile("(?s)<aside class=\"notes\">.*?</aside>");

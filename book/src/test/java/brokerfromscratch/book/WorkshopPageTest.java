@@ -209,6 +209,8 @@ class WorkshopPageTest {
         BrowserWindows.reload(browser);
 
         browser.awaitText(".ready .present .count", "3 of ");
+        assertThat(browser.run("return location.hash")).as("an address for each step would trap Back").asString()
+            .doesNotMatch(".*/\\d+");
         assertThat(browser.run("return getComputedStyle(document.querySelector('.slide-number')).backgroundColor"))
             .isEqualTo(browser.run("return getComputedStyle(document.body).backgroundColor"));
     }
