@@ -14,6 +14,8 @@ const OF_BOARD = /^(?:challenge=|solution-)([\w-]*)/;
 class Addresses {
   /** @type {Record<string, string>} */
   games = {};
+  /** @type {Set<Board>} those whose game a link has replaced */
+  replaced = new Set();
   notice = Object.assign(element('p', 'unknown-link', 'This link names a challenge that this page doesn’t have.'),
     {role: 'alert'});
 
@@ -65,20 +67,21 @@ class Addresses {
   }
 
   /**
-   * Gives each board its game from the current entry: after a reload, or after Back from somebody else's game.
+   * Gives each board its game from the current entry: after a reload, or after Back from a link.
    * @param {string} address of the page; a game in it is opened anyway
    */
   resumeGames(address) {
-    for (const [key, game] of Object.entries(history.state?.games ?? {})) {
-      const board = this.boards.find(each => this.keyOf(each) === key);
-      const isReloaded = !(key in this.games);
-      if (board && (isReloaded || board.game.isBorrowed) && game !== this.games[key]) {
+    /** @type {[string, string][]} */
+    const entries = Object.entries(history.state?.games ?? {});
+    const changed = entries.filter(([key, game]) => game !== this.games[key])
+      .flatMap(([key, game]) => this.boards.filter(each => this.keyOf(each) === key).map(board => ({key, game, board})));
+    const lastPlayed = new Map(changed.filter(({key}) => !(key in this.games)).map(({board}) => [this.groupOf(board), board]));
+    lastPlayed.forEach((board, group) => group.choose(board));
+    for (const {key, game, board} of changed) {
+      if (!(key in this.games) || this.replaced.delete(board)) {
         this.games[key] = game;
-        if (isReloaded) {
-          this.groupOf(board).choose(board);
-        }
         if (game !== address) {
-          board.game.resume(game);
+          board.resume(game);
         }
       }
     }
@@ -95,6 +98,9 @@ class Addresses {
     board.showSolution(address.startsWith('solution-'));
     board.focusOn('.main');                                // a link in the board before, such as "Next", is hidden now
     if (address.includes('&')) {
+      if (address !== this.games[this.keyOf(board)]) {
+        this.replaced.add(board);
+      }
       board.game.openLink(address);
     }
   }

@@ -61,6 +61,8 @@ class Board {
   drawnWidth = 0;
   hasBrokers = true;
   hintsShown = 0;
+  /** The address of a game that waits to be resumed, or an empty text. */
+  waitingGame = '';
 
   /**
    * @param {HTMLElement} root
@@ -191,22 +193,39 @@ class Board {
     this.part('.show-solution').ariaExpanded = String(isShown);
     this.part('.show-solution').textContent = isShown ? 'Back to my game' : 'Solution';
     this.hotspots.show(this.game.answer.things);
-    this.game.planStep();
+    if (!this.game.isInFilm) {                             // a film uses the same timer
+      this.game.planStep();
+    }
   }
 
   // ---- what the page tells each board ----
 
   /** Returns what names this board in the address of the page, with the moves so far. */
   address() {
-    return this.game.answer.undo ? this.game.answer.address : this.root.id;
+    return this.waitingGame || (this.game.answer.undo ? this.game.answer.address : this.root.id);
+  }
+
+  /**
+   * A hidden board waits until it's chosen, because its game would delay that of the board in view.
+   * @param {string} address of a game that this board has shown before
+   */
+  resume(address) {
+    this.waitingGame = address;
+    if (!this.root.hidden) {
+      this.game.resume(address);
+    }
   }
 
   /** @param {boolean} isChosen */
   setChosen(isChosen) {
+    const appears = isChosen && this.root.hidden;
     this.root.hidden = !isChosen;
     this.game.planStep();
     if (isChosen) {
       this.fitPicture();
+    }
+    if (appears && this.waitingGame) {
+      this.game.resume(this.waitingGame);
     }
   }
 
@@ -237,6 +256,7 @@ class Board {
 
   /** @param {Answer} answer */
   onResume(answer) {
+    this.waitingGame = '';
     this.keptAddress = answer.address;
   }
 
@@ -331,6 +351,7 @@ class Board {
   }
 
   keepGame() {
+    this.waitingGame = '';
     this.keptAddress = this.game.answer.address;
     if (!this.game.isBorrowed) {
       saveOwnGame(this.keptAddress);

@@ -51,12 +51,12 @@ class Menu {
     }
   }
 
-  /** The focus returns to the hotspot only if it came from there by keyboard. After a click, Space belongs to the page. */
+  /** The focus returns to the hotspot, except after a click in a deck, where Space must turn the page. */
   close() {
     if (this.owner) {
       this.owner.hotspot.ariaExpanded = null;
       this.owner.hotspot.focus({preventScroll: true});
-      if (!this.owner.isByKeyboard) {
+      if (!this.owner.isByKeyboard && this.root.closest('.reveal')) {
         this.owner.hotspot.blur();
       }
       this.owner = null;

@@ -46,6 +46,12 @@ class ChallengePageTest {
         Files.writeString(copyWithoutBrokers(askingSite).resolveSibling("engine.js"), ASKING_ENGINE);
     }
 
+    /** All pages from a disk share one storage, in which a test's wins would reach the next test. */
+    @AfterEach
+    void forgetReader() {
+        browser.run("localStorage.clear()");
+    }
+
     @AfterEach
     void noErrors() {
         assertThat(browser.errors()).isEmpty();
@@ -193,6 +199,27 @@ class ChallengePageTest {
     }
 
     @Test
+    @DisplayName("resumes a hidden board's game only when it's chosen, and has it back after a link without moves")
+    void hiddenGame() {
+        openAsNewReader("challenge=twice");
+        choose("lose-response");
+        browser.run("location.hash = 'challenge=one-kill&moves=kill-2'");
+        await(".sentence", "kill");
+
+        BrowserWindows.reload(browser);
+        assertThat(browser.run("return asked.map(each => each.text).join()")).asString().doesNotContain("lose-response");
+        browser.run("document.querySelector('.tabs [data-name=twice]').click()");
+        await(".sentence", "The network will lose the next response");
+        browser.run("location.hash = 'kafka'");
+        hashAfterAnswers();
+        browser.run("location.hash = 'challenge=twice&seed=7&moves='");
+        Browser.eventually(() -> assertThat(answerAndRead("JSON.stringify(history.state)")).contains("seed=7"));
+        browser.back();
+
+        await(".sentence", "The network will lose the next response");
+    }
+
+    @Test
     @DisplayName("goes on with a game as a reader's browser has stored it")
     void storedGame() {
         openAsNewReader("kafka");
@@ -310,11 +337,10 @@ class ChallengePageTest {
         return found;
     }
 
-    /** Opens the playground in a browser that has stored no game and no win. */
+    /** Opens the playground in a new entry of the history, which holds no game. */
     private static void openAsNewReader(String address) {
         browser.open("about:blank");                       // a new anchor alone wouldn't load the page again
         browser.open(askingSite.resolve("playground.html").toUri() + "#" + address);
-        browser.run("localStorage.clear()");
     }
 
     private static Object savedWin(String name) {
