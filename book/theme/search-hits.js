@@ -124,7 +124,8 @@ const namesOf = word => {
   if (named(word).length) return /[._]/.test(word) ? [word] : [];
   // Spring and Connect put a prefix before a client's setting.
   const setting = isOnTheSite(word) ? word : word.replace(/^.*\b(properties|override|consumer|producer)\./, '');
-  return /^[a-z]\w+(\.\w+)+$/.test(setting) && !isOnTheSite(setting + '(') ? [setting] : [];
+  const isFileOrCall = /\.(java|js|csv|json|xml|ya?ml|md)$/.test(setting) || isOnTheSite(setting + '(');
+  return /^[a-z]\w+(\.\w+)+$/.test(setting) && !isFileOrCall ? [setting] : [];
 };
 
 /**
@@ -134,9 +135,8 @@ const namesOf = word => {
  */
 const forNamesIn = (wanted, ranked) => {
   const names = new Set((wanted.match(/\w+([._-]\w+)+/g) ?? []).flatMap(namesOf));
-  const oneWordSettings = wanted.match(/(?<![\w.-])[a-z]+(?==)/g) ?? [];                  // acks=all
-  const lists = [...names].map(name => explaining(name, ranked))
-    .concat(oneWordSettings.map(name => [...named(name), ...taught(name)]));
+  const acks = /\backs=/.test(wanted) ? taught('acks').slice(0, 1) : [];      // other words before = are seldom settings
+  const lists = [...names].map(name => explaining(name, ranked)).concat([acks]);
   return [...lists.flatMap(hits => hits.slice(0, 1)), ...lists.flat()];
 };
 

@@ -227,6 +227,7 @@ class ReadingTest {
         kafka-consumer-groups                               | CLIENTS.html#row-kafka-consumer-groups
         bin/kafka-consumer-groups.sh --describe             | CLIENTS.html#row-kafka-consumer-groups
         how do I use kafka-topics.bat?                      | CLIENTS.html#row-kafka-topics
+        import grades.csv into moodle                       | RESULTS.html#
         Address already in use                              | errors.html#bindexception
         Invalid cluster.id in: /data/meta.properties        | errors.html#inconsistentclusterid
         """)
