@@ -128,7 +128,8 @@ class ManualPageTest {
         resolved("[x](src/Main.java#next)");
 
         assertThat(codePages()).singleElement().extracting(Page::html).asString().doesNotContain("tag::")
-            .containsSubsequence("<details>", "import", "</details>", "<a id=\"Main-next\"></a>    List&lt;Main&gt; next()");
+            .containsSubsequence("<details>", "import", "</details>",
+                "<a id=\"Main-next\"></a><span class=\"indent\">    </span>List&lt;Main&gt; next()");
     }
 
     @Test
