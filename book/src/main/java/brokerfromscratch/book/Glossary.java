@@ -74,8 +74,8 @@ record Glossary(Map<String, Term> terms) {
     }
 
     /**
-     * Links this volume's chapters, and then lists the others. If only those explain the term, the first chapter here that
-     * links or else mentions it stands in.
+     * Links the chapters in this volume that explain the term, and then lists those in the other volume. If this volume has
+     * none, it links the first chapter that uses the term instead.
      */
     private static String withChapters(MatchResult term, List<String> users, Set<String> pages) {
         var chapters = chaptersOf(term);

@@ -46,7 +46,7 @@ class ChallengePageTest {
         Files.writeString(copyWithoutBrokers(askingSite).resolveSibling("engine.js"), ASKING_ENGINE);
     }
 
-    /** All pages from a disk share one storage, in which a test's wins would reach the next test. */
+    /** All file: pages share one localStorage, so the next test would otherwise see this test's wins. */
     @AfterEach
     void forgetReader() {
         browser.run("localStorage.clear()");

@@ -9,8 +9,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Asks leaders where their logs end. A group's offset often seems to be beyond the end, just because the end was read first. It
- * really is, as after an unclean election, only if it's also beyond an end that was read after it.
+ * Asks leaders where their logs end. If we read a log's end before a group's offset, the offset can seem to be beyond it. So
+ * callers read the end again, and report a negative lag only if the offset is still beyond it.
  */
 public final class LogEnds {
     private LogEnds() {}

@@ -86,7 +86,7 @@ final class SolutionUse {
         return sentences;
     }
 
-    /** The progress can mark a lab as taken for the code around its tasks alone, so the tasks' states decide. */
+    /** A lab can be marked as taken even if the learner got only the code around its tasks, so this checks the tasks, too. */
     private boolean gotFinishedCode(String lab) {
         var ofLab = tasks.stream().filter(task -> task.lab().equals(lab)).toList();
         var hasOurAnswer = ofLab.stream().anyMatch(task -> task.state() == TaskResult.State.FILLED_IN_BY_US || isAsInBook(task));

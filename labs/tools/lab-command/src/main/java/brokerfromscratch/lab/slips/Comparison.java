@@ -77,7 +77,7 @@ final class Comparison {
             .orElseGet(() -> book.pieces().get(Math.max(0, matching.ours(member).index())));
     }
 
-    /** The reader may have typed a revised member before its revision, so any extra or moved line may be ours. */
+    /** The reader may have typed this member before we revised it, so an extra or moved line may come from the book. */
     private boolean mayBeOlder(Difference difference, String member) {
         return (difference.ours().isEmpty() || difference.isMove())
             && book.editorsOf(member, book.pieces().size()).stream().anyMatch(this::isRevised);

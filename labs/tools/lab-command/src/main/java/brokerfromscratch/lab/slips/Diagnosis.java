@@ -43,7 +43,7 @@ record Diagnosis(GuidedWay book, Matching matching, Comparison comparison, Occas
         return finding.isImport() ? occasion.is(COMPILE_ERROR) : finding.yours() != null && occasion.names(finding.place());
     }
 
-    /** Returns the pieces that the reader still needs, unless all of them are revised, and so may be missing from their book. */
+    /** Returns the pieces that the reader still needs, or none if all are revised, because their book may not have had those. */
     List<Piece> piecesLeft() {
         return rest().stream().allMatch(comparison::isRevised) ? List.of() : rest();
     }
